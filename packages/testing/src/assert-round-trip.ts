@@ -3,7 +3,7 @@ import { ConfigurationError, type Conversion, type KubernetesObject } from "@gat
 import { validateConversions } from "@gatewright/core/config";
 import { isRecord } from "@gatewright/core/k8s";
 import { convertObject } from "@gatewright/core/review";
-import { formatPath, getAt, listFields, omit, setAt } from "./objects/changes.ts";
+import { formatPath, getAt, listFields, omit, type Path, setAt } from "./objects/changes.ts";
 
 /**
  * Asserts that a conversion is lossless by converting each sample to every other version and back. Only fields present
@@ -28,7 +28,7 @@ export function assertRoundTrip<const Samples extends readonly KubernetesObject[
   const versions = [conversion.hub, ...Object.keys(conversion.versions)];
   const problems: string[] = [];
   for (const [index, written] of samples.entries()) {
-    // API servers send JSON, and always metadata.
+    // Normalize the sample to what an API server sends: plain JSON that always has metadata.
     const sample = JSON.parse(JSON.stringify({ ...written, metadata: written.metadata ?? {} })) as KubernetesObject;
     const own = getVersion(sample);
     for (const other of versions.filter((version) => version !== own)) {
@@ -38,7 +38,7 @@ export function assertRoundTrip<const Samples extends readonly KubernetesObject[
         const found = [
           ...findDifferences(sample, convertObject(conversion, converted, own), ""),
           ...findPartialFailures(conversion, sample, other),
-          // Only this object has the annotations that the conversion writes.
+          // Check the converted object too, because only it has the annotations that the conversion writes.
           ...findPartialFailures(conversion, converted, own),
           ...findBypasses(conversion, sample, converted),
         ];
@@ -81,12 +81,12 @@ function listPartialObjects(object: KubernetesObject): PartialObject[] {
 }
 
 /**
- * Server-side apply converts objects without the fields of one manager. The results are not compared with the object,
- * because a correct conversion can add a field that the other version requires.
+ * Converts partial copies of an object, as server-side apply does, and returns the failures. The results aren't
+ * compared with the input, because a correct conversion can add a field that the other version requires.
  */
 function findPartialFailures(conversion: Conversion, whole: KubernetesObject, version: string): string[] {
   const hasUndefined = (object: KubernetesObject) => JSON.stringify(object).includes("undefined");
-  // Many objects fail for the same reason. The first one is enough.
+  // Report each reason only once, because many partial objects fail in the same way.
   const failures = new Map<string, string>();
   for (const { description, object } of listPartialObjects(whole)) {
     const add = (reason: string) => {
@@ -104,23 +104,25 @@ function findPartialFailures(conversion: Conversion, whole: KubernetesObject, ve
 }
 
 /**
- * Writes each label and annotation that the conversion adds into objects of the sample's own version. Its schema and its
- * validators do not see a value there, so the value must not become a field.
+ * Forges each label and annotation that the conversion adds, in an object of the sample's own version, and reports
+ * those that change a field after a round trip. Such a value would bypass that version's schema and validators.
  */
 function* findBypasses(conversion: Conversion, sample: KubernetesObject, converted: KubernetesObject) {
-  const getContent = (object: KubernetesObject) => {
-    const there = convertObject(conversion, object, getVersion(converted));
-    return omit(convertObject(conversion, there, getVersion(sample)), ["metadata"]);
+  const roundTrip = (object: KubernetesObject) => {
+    const intermediate = convertObject(conversion, object, getVersion(converted));
+    return omit(convertObject(conversion, intermediate, getVersion(sample)), ["metadata"]);
   };
+  // Such a path has the form ["metadata", "labels", key].
+  const isMapEntry = (path: Path) => path.length === 3;
   const added = listFields(converted.metadata, ["metadata"]).filter(
-    (path) => path.length === 3 && getAt(sample, path) === undefined,
+    (path) => isMapEntry(path) && getAt(sample, path) === undefined,
   );
   for (const path of added) {
     for (const { object } of listPartialObjects(sample)) {
       const forged = setAt(object, path, getAt(converted, path));
       let difference: string | undefined;
       try {
-        [difference] = findDifferences(getContent(object), getContent(forged), "");
+        [difference] = findDifferences(roundTrip(object), roundTrip(forged), "");
       } catch {
         // `findPartialFailures` reports this object.
       }
@@ -138,16 +140,23 @@ function* findDifferences(before: unknown, after: unknown, path: string): Genera
       yield* findDifferences(before[index], after[index], `${path}[${index}]`);
     }
   } else if (isRecord(before) && isRecord(after)) {
-    const [own, others] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-    for (const key of new Set([...own.keys(), ...others.keys()])) {
-      const member = /^\w+$/.test(key) ? `${path === "" ? "" : "."}${key}` : `[${JSON.stringify(key)}]`;
-      yield* findDifferences(own.get(key), others.get(key), path + member);
+    const oldFields = new Map(Object.entries(before));
+    const newFields = new Map(Object.entries(after));
+    for (const key of new Set([...oldFields.keys(), ...newFields.keys()])) {
+      yield* findDifferences(oldFields.get(key), newFields.get(key), appendKey(path, key));
     }
   } else if (before !== after) {
-    const [was, is] = [JSON.stringify(before), JSON.stringify(after)];
-    // API servers store no empty labels or annotations.
-    if (was === "{}" && after === undefined && path.startsWith("metadata.")) return;
-    if (after === undefined) yield `${path} is lost (it was ${was})`;
-    else yield before === undefined ? `${path} is added (${is})` : `${path} changes from ${was} to ${is}`;
+    const oldJson = JSON.stringify(before);
+    const newJson = JSON.stringify(after);
+    // Losing an empty map of labels or annotations is harmless, because API servers don't store it either.
+    if (oldJson === "{}" && after === undefined && path.startsWith("metadata.")) return;
+    if (after === undefined) yield `${path} is lost (it was ${oldJson})`;
+    else if (before === undefined) yield `${path} is added (${newJson})`;
+    else yield `${path} changes from ${oldJson} to ${newJson}`;
   }
+}
+
+function appendKey(path: string, key: string): string {
+  if (!/^\w+$/.test(key)) return `${path}[${JSON.stringify(key)}]`;
+  return path === "" ? key : `${path}.${key}`;
 }

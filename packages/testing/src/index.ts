@@ -19,7 +19,7 @@ export {
   updates,
 } from "./admission/requests.ts";
 export type { AdmissionError, AdmissionRecord, WebhookPatch } from "./admission/result.ts";
-export type { UserOptions } from "./admission/requests.ts";
+export type { UserOptions } from "./admission/user-info.ts";
 export { assertRoundTrip } from "./assert-round-trip.ts";
 export type {
   AllowCase,

@@ -2,7 +2,7 @@ import type { ClusterConnection } from "@gatewright/core";
 
 type Args<Method extends Exclude<keyof ClusterConnection, "url" | "namespace">> = Parameters<ClusterConnection[Method]>;
 
-/** A connection as a user can write it. Its members are lost in a spread, and its methods fail without their object. */
+/** A connection implemented as a class, to catch code that spreads a connection or calls its methods unbound. */
 export class ClassConnection implements ClusterConnection {
   readonly #inner: ClusterConnection;
 

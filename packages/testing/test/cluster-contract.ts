@@ -52,7 +52,7 @@ export async function expectRejection(
     (result) => new Error(`it was not rejected: ${JSON.stringify(result)}`),
     (rejection: unknown) => rejection as Error,
   );
-  const { code, status: got, reason: why } = error as Partial<ClusterError>;
-  equal(`${code} ${got} ${why}`, `GW_CLUSTER ${status} ${reason}`, error.message);
+  const { code, status: actualStatus, reason: actualReason } = error as Partial<ClusterError>;
+  equal(`${code} ${actualStatus} ${actualReason}`, `GW_CLUSTER ${status} ${reason}`, error.message);
   match(error.message, message);
 }

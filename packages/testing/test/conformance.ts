@@ -138,20 +138,20 @@ const writeTests: Record<string, ClusterTest> = {
     const held = configMap(namespace, "held", {}, { finalizers: ["gatewright.dev/test"] });
     await cluster.create(CONFIGS, held, writer);
     await cluster.delete("v1/namespaces", namespace);
-    const going = await cluster.get("v1/namespaces", namespace);
-    match(JSON.stringify(going?.status), /"phase":"Terminating"/);
+    const terminating = await cluster.get("v1/namespaces", namespace);
+    match(JSON.stringify(terminating?.status), /"phase":"Terminating"/);
     await expectRejection(cluster.create(CONFIGS, configMap(namespace, "late"), writer), 403, "Forbidden");
     await cluster.update(CONFIGS, configMap(namespace, "held"), writer);
   },
   "updates an object, and fails with 409 if the object has changed meanwhile": async (cluster, namespace) => {
-    const made = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
-    const version = made.metadata?.resourceVersion;
-    const same = await cluster.update(CONFIGS, made, writer);
+    const created = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
+    const version = created.metadata?.resourceVersion;
+    const same = await cluster.update(CONFIGS, created, writer);
     equal(same.metadata?.resourceVersion, version);
-    const saved = await cluster.update(CONFIGS, { ...made, data: { key: "1" } } as never, writer);
+    const saved = await cluster.update(CONFIGS, { ...created, data: { key: "1" } } as never, writer);
     ok(saved.metadata?.resourceVersion !== version);
-    equal(saved.metadata?.uid, made.metadata?.uid);
-    const late = cluster.update(CONFIGS, { ...made, data: { key: "2" } } as never, writer);
+    equal(saved.metadata?.uid, created.metadata?.uid);
+    const late = cluster.update(CONFIGS, { ...created, data: { key: "2" } } as never, writer);
     await expectRejection(late, 409, "Conflict");
     // An update without a resourceVersion replaces any version.
     await cluster.update(CONFIGS, configMap(namespace, "a", { key: "3" }), writer);
@@ -173,8 +173,8 @@ const writeTests: Record<string, ClusterTest> = {
     deepEqual(await apply({ shared: "3" }), { shared: "3", theirs: "1" });
   },
   "deletes an object, and fails if the object's uid or resourceVersion differs": async (cluster, namespace) => {
-    const made = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
-    const { uid, resourceVersion } = made.metadata ?? {};
+    const created = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
+    const { uid, resourceVersion } = created.metadata ?? {};
     const remove = (options: object) => cluster.delete(CONFIGS, "a", { namespace, ...options });
     const other = "00000000-0000-4000-8000-000000000000";
     await expectRejection(remove({ uid: other }), 409, "Conflict");
@@ -188,29 +188,29 @@ const writeTests: Record<string, ClusterTest> = {
     const held = configMap(namespace, "a", {}, { finalizers: ["gatewright.dev/test"] });
     await cluster.create(CONFIGS, held, writer);
     await cluster.delete(CONFIGS, "a", { namespace });
-    const going = await cluster.get(CONFIGS, "a", { namespace });
-    ok(going?.metadata?.deletionTimestamp);
-    const metadata = { ...going.metadata, finalizers: [] };
-    await cluster.update(CONFIGS, { ...going, metadata }, writer);
+    const terminating = await cluster.get(CONFIGS, "a", { namespace });
+    ok(terminating?.metadata?.deletionTimestamp);
+    const metadata = { ...terminating.metadata, finalizers: [] };
+    await cluster.update(CONFIGS, { ...terminating, metadata }, writer);
     equal(await cluster.get(CONFIGS, "a", { namespace }), undefined);
   },
 };
 
 /** Returns the first `count` events of a watch, such as `ADDED web`, without bookmarks. */
-async function watched(
+async function collectEvents(
   cluster: ClusterConnection,
   count: number,
   selection: Partial<Parameters<ClusterConnection["watch"]>[1]>,
 ): Promise<string[]> {
-  const ending = new AbortController();
-  const options = { resourceVersion: "", timeoutSeconds: 60, signal: ending.signal, ...selection };
+  const controller = new AbortController();
+  const options = { resourceVersion: "", timeoutSeconds: 60, signal: controller.signal, ...selection };
   const seen: string[] = [];
   for await (const { type, object } of await cluster.watch(CONFIGS, options)) {
     if (type === "BOOKMARK") continue;
     seen.push(`${type} ${object.metadata?.name}`);
     if (seen.length === count) break;
   }
-  ending.abort();
+  controller.abort();
   return seen;
 }
 
@@ -218,14 +218,14 @@ const watchTests: Record<string, ClusterTest> = {
   "watches changes from any resourceVersion, in order": async (cluster, namespace) => {
     await cluster.create(CONFIGS, configMap(namespace, "before"), writer);
     const { resourceVersion } = await cluster.list(CONFIGS);
-    const seen = watched(cluster, 3, { namespace, resourceVersion });
+    const seen = collectEvents(cluster, 3, { namespace, resourceVersion });
     const a = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
     await cluster.update(CONFIGS, configMap(namespace, "a", { b: "c" }), writer);
     await cluster.delete(CONFIGS, "before", { namespace });
     deepEqual(await seen, ["ADDED a", "MODIFIED a", "DELETED before"]);
     const later = { namespace, resourceVersion: a.metadata?.resourceVersion ?? "" };
-    deepEqual(await watched(cluster, 2, later), ["MODIFIED a", "DELETED before"]);
-    deepEqual(await watched(cluster, 1, { ...later, name: "before" }), ["DELETED before"]);
+    deepEqual(await collectEvents(cluster, 2, later), ["MODIFIED a", "DELETED before"]);
+    deepEqual(await collectEvents(cluster, 1, { ...later, name: "before" }), ["DELETED before"]);
   },
   "watches objects by their labels, also when the labels change": async (cluster, namespace) => {
     const labelled = (name: string, labels: Record<string, string>) => configMap(namespace, name, {}, { labels });
@@ -236,18 +236,18 @@ const watchTests: Record<string, ClusterTest> = {
     await cluster.update(CONFIGS, labelled("b", { team: namespace }), writer);
     await cluster.delete(CONFIGS, "b", { namespace });
     const selection = { labelSelector: `team=${namespace}`, resourceVersion };
-    deepEqual(await watched(cluster, 3, selection), ["DELETED a", "ADDED b", "DELETED b"]);
+    deepEqual(await collectEvents(cluster, 3, selection), ["DELETED a", "ADDED b", "DELETED b"]);
   },
   "fails to watch with 410 if the resourceVersion is too old": async (cluster) => {
-    await expectRejection(watched(cluster, 1, { resourceVersion: "1" }), 410, "Expired");
+    await expectRejection(collectEvents(cluster, 1, { resourceVersion: "1" }), 410, "Expired");
   },
   "ends a watch after an abort with the signal's reason, and in close()": async (cluster) => {
     const { resourceVersion } = await cluster.list(CONFIGS);
     const reason = new Error("enough");
-    const begun = new AbortController();
-    const aborted = rejects(watched(cluster, 1, { resourceVersion, signal: begun.signal }), reason);
-    const closed = expectRejection(watched(cluster, 1, { resourceVersion }), 0, "Unreachable");
-    begun.abort(reason);
+    const controller = new AbortController();
+    const aborted = rejects(collectEvents(cluster, 1, { resourceVersion, signal: controller.signal }), reason);
+    const closed = expectRejection(collectEvents(cluster, 1, { resourceVersion }), 0, "Unreachable");
+    controller.abort(reason);
     await aborted;
     await cluster.list(CONFIGS);
     await cluster.close();

@@ -21,8 +21,9 @@ export async function runTester(plugin: Any, suite: PluginSuite): Promise<{ fail
 export function testRule([allowed, denied, isBad]: Rule, ...moreAllowed: object[]) {
   const { group, version, resource } = creates(allowed).resource;
   const key = [group, version, resource].filter(Boolean).join("/");
-  const handle = (request: Any, { deny }: Any) =>
-    void (hasChanged(request, isBad) && isBad(request.object) && deny("no"));
+  const handle = (request: Any, { deny }: Any) => {
+    if (hasChanged(request, isBad) && isBad(request.object)) deny("no");
+  };
   const on: Any = { [key]: ["CREATE", "UPDATE"] };
   const plugin = definePlugin({ name: "rule", validate: { on, handle } });
   return runTester(plugin, {
@@ -51,7 +52,7 @@ export const secretVariable = (name: string, key = "key") =>
 export const tolerating = (key: string) => pod({}, { tolerations: [{ key, value: "yes", effect: "NoSchedule" }] });
 export const memory = (size: string) => pod({ resources: { limits: { memory: size } } });
 
-/** Returns a condition that is true if the JSON of an object has a text. */
+/** Returns a predicate that tests whether an object's JSON contains a string or matches a pattern. */
 export const has = (text: string | RegExp) => (object: object) =>
   typeof text === "string" ? JSON.stringify(object).includes(text) : text.test(JSON.stringify(object));
 
@@ -93,7 +94,7 @@ const requiringTeam = (field: string): Rule => [
   ({ metadata }) => metadata[field] && !metadata[field].team,
 ];
 
-/** Rules that know only one spelling, by the rows of `EQUIVALENTS` that get around them. */
+/** Rules that check only one form of a setting, keyed by the `EQUIVALENTS` and `BOUNDARIES` that bypass them. */
 export const NAIVE_RULES: Readonly<Record<string, Rule>> = {
   "wildcard verbs": [role({}), role({ verbs: ["delete"] }), has('"delete"')],
   "wildcard resources, wildcard apiGroups, wildcard with subresource": [
@@ -188,7 +189,7 @@ export const NAIVE_RULES: Readonly<Record<string, Rule>> = {
   "every minute": [cronJob("0 * * * *"), cronJob("* * * * *"), ({ spec }) => spec.schedule.startsWith("*")],
 };
 
-/** Returns the objects in the findings about other spellings, by the name of the row. */
+/** Parses the tester's output, and returns the object of each `equivalent` finding by the finding's name. */
 export function listEquivalents({ failure, notes }: { failure: string; notes: string }): Map<string, Any> {
   const findings = `${failure}\n\n${notes}`.split("\n\n").flatMap((text) => {
     const [, object, name] = /<<< '(.*?)'\n.*\{ "equivalent ([^"]+)"/s.exec(text) ?? [];

@@ -1,6 +1,6 @@
 import type { AdmissionObject } from "@gatewright/core";
 
-/** A valid object with many optional fields, and valid other values for some of them. */
+/** A valid object with many optional fields, and valid alternative values for some of them. */
 export interface Sample {
   readonly object: AdmissionObject;
   /** By row of `FIELDS`: the new value, or a Map with the values of several fields. */
@@ -77,7 +77,7 @@ function sample(apiVersion: string, kind: string, fields: object, changes: Sampl
   };
 }
 
-/** By the keys of `FIELDS`. */
+/** A sample for each resource in `FIELDS`, under the same key. */
 export const SAMPLES: Readonly<Record<string, Sample>> = {
   "*": sample("example.com/v1", "Widget", { spec: {} }),
   "/configmaps": sample(

@@ -102,7 +102,7 @@ export async function admit(
   }
   const named = isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks;
   const definition = await findDefinition(request, options.cluster);
-  const { cluster, namespaceLabels, close } = await openNamespace(named, request, options);
+  const { cluster, namespaceLabels, close } = await openCluster(named, request, options);
   let pipeline: Pipeline | undefined;
   try {
     pipeline = await createPipeline({ webhooks: named, cluster, reconcile: false });
@@ -113,31 +113,37 @@ export async function admit(
   }
 }
 
-/** Returns the labels of a request's namespace, and the cluster for the plugins. Call `close` after the pipeline's. */
-export async function openNamespace(
+interface OpenCluster extends Pick<AdmitOptions, "namespaceLabels"> {
+  cluster: ClusterSource;
+  /** Closes the connection, unless the caller owns it. Call this after closing the pipeline. */
+  close(): Promise<void>;
+}
+
+/** Opens the cluster that the plugins use, and resolves the labels of the request's namespace. */
+export async function openCluster(
   webhooks: Readonly<Record<string, WebhookOptions>>,
   { namespace: name, kind }: AdmissionRequest,
   { cluster, namespaceLabels }: { cluster?: ClusterSource | undefined } & Pick<AdmitOptions, "namespaceLabels">,
-): Promise<{ cluster: ClusterSource; close(): Promise<void> } & Pick<AdmitOptions, "namespaceLabels">> {
-  const close = async () => {};
+): Promise<OpenCluster> {
+  const noop = async () => {};
   if (cluster === undefined) {
-    // Plugins and the review of Pod templates must read the same labels.
-    const isStated = name && namespaceLabels && kind.kind !== "Namespace";
-    const objects = isStated
+    // Put the Namespace into the fake cluster, so that plugins and Pod template reviews read the same labels.
+    const hasLabels = name && namespaceLabels && kind.kind !== "Namespace";
+    const objects = hasLabels
       ? [{ apiVersion: "v1", kind: "Namespace", metadata: { name, labels: namespaceLabels } }]
       : [];
-    return { cluster: () => createFakeCluster({ objects }), namespaceLabels, close };
+    return { cluster: () => createFakeCluster({ objects }), namespaceLabels, close: noop };
   }
-  // Even if no plugin uses the cluster, its namespace is excluded from the webhooks.
+  // Connect even if no plugin uses the cluster, because the webhooks exclude the connection's namespace.
   const connection = typeof cluster === "function" ? await cluster() : cluster;
-  const closeOwn = connection === cluster ? close : () => connection.close();
+  const close = connection === cluster ? noop : () => connection.close();
   if (!name || namespaceLabels || !Object.values(webhooks).some(selectsByLabels))
-    return { cluster: connection, namespaceLabels, close: closeOwn };
+    return { cluster: connection, namespaceLabels, close };
   const namespace = await connection.get("v1/namespaces", name).catch(async (error: unknown) => {
-    await closeOwn();
+    await close();
     throw error;
   });
-  return { cluster: connection, namespaceLabels: namespace?.metadata?.labels, close: closeOwn };
+  return { cluster: connection, namespaceLabels: namespace?.metadata?.labels, close };
 }
 
 function selectsByLabels({ namespaceSelector: { matchLabels = {}, matchExpressions = [] } = {} }: WebhookOptions) {
@@ -168,6 +174,7 @@ interface TraceOptions extends Omit<AdmitOptions, "cluster"> {
   sent?: AdmissionRequest | undefined;
 }
 
+/** Sends a request through the mutating webhooks and then, unless it's rejected, through the validating ones. */
 export async function traceRequest(
   pipeline: Pipeline,
   request: AdmissionRequest,
@@ -192,7 +199,8 @@ export async function traceRequest(
     .map(({ interceptor, field, reason, excludedBy }): SkippedWebhook => {
       return { webhook: interceptor.name, phase: getPhase(interceptor), field, reason, excludedBy };
     });
-  // Webhooks can get a custom resource in another version. The API server adds nothing to it between their calls.
+  // Replay a custom resource's changes as one step, because webhooks may have received different versions of it. That's
+  // safe because the API server adds nothing to it between calls.
   const changes = isCustomGroup(request.resource.group)
     ? [{ before: sent.object, after: mutated }]
     : mutation.responses.filter(({ effect }) => effect !== "rejected");
@@ -205,7 +213,7 @@ export async function traceRequest(
   return { result, sent, mutated, responses };
 }
 
-/** As `apierrors.NewForbidden`. */
+/** Builds the same status as `apierrors.NewForbidden`. */
 function toForbidden({ resource: { group, resource }, name }: AdmissionRequest, why: string): AdmissionStatus {
   const subject = [group ? `${resource}.${group}` : resource, name && `"${name}"`].filter(Boolean).join(" ");
   return { status: "Failure", reason: "Forbidden", code: 403, message: `${subject} is forbidden: ${why}` };

@@ -28,9 +28,9 @@ export interface WebhookCall {
  *
  * @throws BadRequestError if a server would not accept the request
  */
-export async function callWebhook({ endpoint, review }: Reviewer, about: AdmissionRequest): Promise<WebhookCall> {
+export async function callWebhook({ endpoint, review }: Reviewer, original: AdmissionRequest): Promise<WebhookCall> {
   // The API server creates a new uid for each call: `uuid.NewUUID()` in apiserver/pkg/admission/plugin/webhook/request.
-  const sent = { ...about, uid: randomUUID() };
+  const sent = { ...original, uid: randomUUID() };
   const envelope = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: sent };
   const { apiVersion, request, ...decoded } = decodeReview([Buffer.from(JSON.stringify(envelope))]);
   const timeoutMs = endpoint.timeoutSeconds * 1_000;

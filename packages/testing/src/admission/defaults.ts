@@ -33,7 +33,7 @@ export async function findDefinition(
   try {
     return await connection.get("apiextensions.k8s.io/v1/customresourcedefinitions", `${resource}.${group}`);
   } catch {
-    // The user of a real cluster can lack the right. Then the fields are not known.
+    // On a real cluster, the user may lack permission to read CRDs, so continue without the schema.
     return undefined;
   } finally {
     if (connection !== cluster) await connection.close();
@@ -49,16 +49,7 @@ export async function findDefinition(
 export function repeatChange(written: unknown, before: unknown, after: unknown): unknown {
   if (isEqualData(before, after)) return written;
   if (Array.isArray(before) && Array.isArray(after)) {
-    const items: unknown[] = Array.isArray(written) ? written : [];
-    const [toBefore, toWritten] = [matchItems(after, before), matchItems(before, items)];
-    return after.flatMap((item: unknown, index) => {
-      const old = toBefore.get(index);
-      if (old === undefined) return [item];
-      const own = toWritten.get(old);
-      if (own !== undefined) return [repeatChange(items[own], before[old], item)];
-      // The API server has added this element.
-      return isEqualData(before[old], item) ? [] : [item];
-    });
+    return repeatListChange(Array.isArray(written) ? written : [], before, after);
   }
   if (!isRecord(before) || !isRecord(after)) return after;
   const fields = new Map(Object.entries(isRecord(written) ? written : {}));
@@ -66,30 +57,43 @@ export function repeatChange(written: unknown, before: unknown, after: unknown):
   for (const key of Object.keys({ ...before, ...after })) {
     fields.set(key, repeatChange(fields.get(key), get(before, key), get(after, key)));
   }
-  // The API server has moved the `stringData` of a Secret into `data`, which it would overwrite again.
+  // Drop a Secret's `stringData`. It's already merged into `data`, and would overwrite the webhook's change.
   if (after["kind"] === "Secret" && !isEqualData(before["data"], after["data"])) {
     fields.set("data", after["data"]).delete("stringData");
   }
   return Object.fromEntries([...fields].filter(([, value]) => value !== undefined));
 }
 
-/** Returns, by the index in one list, the index of the same element in another version of this list. */
+function repeatListChange(written: unknown[], before: unknown[], after: unknown[]): unknown[] {
+  const afterToBefore = matchItems(after, before);
+  const beforeToWritten = matchItems(before, written);
+  return after.flatMap((item, index) => {
+    const beforeIndex = afterToBefore.get(index);
+    if (beforeIndex === undefined) return [item];
+    const writtenIndex = beforeToWritten.get(beforeIndex);
+    if (writtenIndex !== undefined) return [repeatChange(written[writtenIndex], before[beforeIndex], item)];
+    // The API server added this element, so leave it out unless the webhook changed it.
+    return isEqualData(before[beforeIndex], item) ? [] : [item];
+  });
+}
+
+/** Maps each index in `list` to the same element's index in `other`. Matches by content, then name, then position. */
 function matchItems(list: readonly unknown[], other: readonly unknown[]): Map<number, number> {
-  // Go writes a missing name as "".
+  // Treat "" as no name, because that's how Go serializes a missing one.
   const getName = (item: unknown) => (isRecord(item) && item["name"]) || undefined;
-  const tests: ((a: number, b: number) => boolean)[] = [
+  const matchers: ((a: number, b: number) => boolean)[] = [
     (a, b) => isEqualData(list[a], other[b]),
     (a, b) => getName(list[a]) !== undefined && getName(list[a]) === getName(other[b]),
     (a, b) => a === b && (getName(list[a]) === undefined || list.length === other.length),
   ];
   const matches = new Map<number, number>();
-  const free = new Set(other.keys());
-  for (const isSame of tests) {
+  const unmatched = new Set(other.keys());
+  for (const isSame of matchers) {
     for (const index of list.keys()) {
-      const match = matches.has(index) ? undefined : [...free].find((candidate) => isSame(index, candidate));
+      const match = matches.has(index) ? undefined : [...unmatched].find((candidate) => isSame(index, candidate));
       if (match === undefined) continue;
       matches.set(index, match);
-      free.delete(match);
+      unmatched.delete(match);
     }
   }
   return matches;

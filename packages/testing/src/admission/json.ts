@@ -10,8 +10,7 @@ export interface JsonPatchOperation {
 
 /** Copies a JSON value. Fields with the value undefined are omitted. */
 export function copyJson<T>(value: T): T {
-  // Jest runs tests in their own realm. `assert.deepStrictEqual` would treat the result of `structuredClone` as
-  // different, because it is from another realm.
+  // Avoid `structuredClone`: in Jest, its result belongs to another realm, which fails `assert.deepStrictEqual`.
   return value === undefined ? value : (JSON.parse(JSON.stringify(value)) as T);
 }
 

@@ -1,7 +1,8 @@
-import type { AdmissionObject, AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest, Operation } from "@gatewright/core";
 import { createRequest } from "@gatewright/core/k8s";
 import { copyJson } from "./json.ts";
 import { isNamespaced, parseResource, resourceOfKind } from "./resources.ts";
+import { createUserInfo, type UserOptions } from "./user-info.ts";
 
 /** A Kubernetes object of any type. */
 export interface AnyObject {
@@ -60,8 +61,8 @@ export interface EvictionOptions extends Omit<RequestOptions, "subResource" | "r
  * creates(pod, { user: "bob", groups: ["developers"], dryRun: true })
  * creates(binding, { resource: "v1/pods", subResource: "binding" })
  */
-export function creates<T extends AnyObject>(object: T, facts: RequestOptions = {}): AdmissionRequest {
-  return build("CREATE", object, { object }, facts);
+export function creates<T extends AnyObject>(object: T, options: RequestOptions = {}): AdmissionRequest {
+  return build("CREATE", object, { object }, options);
 }
 
 /**
@@ -73,9 +74,9 @@ export function creates<T extends AnyObject>(object: T, facts: RequestOptions = 
 export function updates<T extends AnyObject, U extends AnyObject>(
   oldObject: T,
   object: U,
-  facts: RequestOptions = {},
+  options: RequestOptions = {},
 ): AdmissionRequest {
-  return build("UPDATE", object, { object, oldObject }, facts);
+  return build("UPDATE", object, { object, oldObject }, options);
 }
 
 /**
@@ -85,24 +86,17 @@ export function updates<T extends AnyObject, U extends AnyObject>(
  * deletes(pod, { options: { gracePeriodSeconds: 0 } })   // force deletion
  * deletes(pod, { name: "" })                             // as an item of a deletecollection
  */
-export function deletes<T extends AnyObject>(oldObject: T, facts: RequestOptions = {}): AdmissionRequest {
-  return build("DELETE", oldObject, { oldObject }, facts);
+export function deletes<T extends AnyObject>(oldObject: T, options: RequestOptions = {}): AdmissionRequest {
+  return build("DELETE", oldObject, { oldObject }, options);
 }
 
 /** Builds a Pod eviction request for a test: a CREATE on `pods/eviction`, as sent by `kubectl drain`. */
-export function evicts<T extends AnyObject>(pod: T, facts: EvictionOptions = {}): AdmissionRequest {
-  const { deleteOptions, ...rest } = facts;
+export function evicts<T extends AnyObject>(pod: T, options: EvictionOptions = {}): AdmissionRequest {
+  const { deleteOptions, ...rest } = options;
   const { name, namespace } = pod.metadata ?? {};
-  const eviction = {
-    apiVersion: "policy/v1",
-    kind: "Eviction",
-    metadata: {
-      ...(name === undefined ? {} : { name }),
-      ...(namespace === undefined ? {} : { namespace }),
-    },
-    ...(deleteOptions === undefined ? {} : { deleteOptions }),
-  };
-  return creates(eviction, { ...rest, resource: "v1/pods", subResource: "eviction" });
+  // `creates` drops the undefined fields when it copies the object.
+  const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace }, deleteOptions };
+  return creates(eviction as AnyObject, { ...rest, resource: "v1/pods", subResource: "eviction" });
 }
 
 const connectKinds: Readonly<Record<string, string>> = {
@@ -121,13 +115,13 @@ const connectKinds: Readonly<Record<string, string>> = {
  * @example
  * connects(pod, { subResource: "exec", options: { container: "web", command: ["sh"], stdin: true } })
  */
-export function connects<T extends AnyObject>(to: T, facts: ConnectOptions): AdmissionRequest {
-  const { options, ...rest } = facts;
-  const kind = connectKinds[`${to.kind}/${facts.subResource}`];
+export function connects<T extends AnyObject>(to: T, options: ConnectOptions): AdmissionRequest {
+  const { options: connectOptions, ...rest } = options;
+  const kind = connectKinds[`${to.kind}/${options.subResource}`];
   if (kind === undefined) {
-    throw new Error(`no ${to.kind}/${facts.subResource}: ${Object.keys(connectKinds).join(", ")}`);
+    throw new Error(`no ${to.kind}/${options.subResource}: ${Object.keys(connectKinds).join(", ")}`);
   }
-  return build("CONNECT", to, { object: { kind, apiVersion: "v1", ...options } }, rest);
+  return build("CONNECT", to, { object: { kind, apiVersion: "v1", ...connectOptions } }, rest);
 }
 
 export function toDryRun(request: AdmissionRequest): AdmissionRequest {
@@ -141,36 +135,36 @@ export function toDryRun(request: AdmissionRequest): AdmissionRequest {
 
 function build(
   operation: Operation,
-  about: AnyObject,
+  target: AnyObject,
   objects: { object?: AnyObject; oldObject?: AnyObject },
-  facts: RequestOptions,
+  options: RequestOptions,
 ): AdmissionRequest {
-  const { apiVersion, kind, metadata = {} } = about;
+  const { apiVersion, kind, metadata = {} } = target;
   if (!apiVersion || !kind) throw new Error(`${operation}: the object needs apiVersion and kind`);
   const resource =
-    facts.resource === undefined ? resourceOfKind(apiVersion, kind) : parseResource(facts.resource, apiVersion);
+    options.resource === undefined ? resourceOfKind(apiVersion, kind) : parseResource(options.resource, apiVersion);
   const namespaced = isNamespaced(resource.group, resource.resource);
-  const name = facts.name ?? metadata.name ?? "";
+  const name = options.name ?? metadata.name ?? "";
   if (operation === "CREATE" && name === "" && !metadata.generateName) {
     throw new Error(`CREATE: the ${kind} needs metadata.name or metadata.generateName`);
   }
   const isNamespace = apiVersion === "v1" && kind === "Namespace";
-  const namespace = isNamespace || namespaced === false ? "" : (facts.namespace ?? metadata.namespace ?? "default");
-  // The options of a CONNECT have no metadata.
-  const place = (object: AnyObject | undefined) =>
+  const namespace = isNamespace || namespaced === false ? "" : (options.namespace ?? metadata.namespace ?? "default");
+  // Don't add a namespace to the object of a CONNECT, which holds connection options and has no metadata.
+  const prepare = (object: AnyObject | undefined) =>
     object === undefined ? null : withNamespace(object, operation === "CONNECT" ? "" : namespace);
   return createRequest({
-    uid: facts.uid,
+    uid: options.uid,
     operation,
     resource,
-    subResource: facts.subResource,
+    subResource: options.subResource,
     name,
     namespace,
-    userInfo: createUserInfo(facts),
-    object: place(objects.object),
-    oldObject: place(objects.oldObject),
-    dryRun: facts.dryRun ?? false,
-    options: copyJson(facts.options),
+    userInfo: createUserInfo(options),
+    object: prepare(objects.object),
+    oldObject: prepare(objects.oldObject),
+    dryRun: options.dryRun ?? false,
+    options: copyJson(options.options),
   });
 }
 
@@ -189,53 +183,4 @@ export function withNamespace(object: AnyObject, namespace: string): AdmissionOb
   }
   copy.metadata = { ...copy.metadata, namespace };
   return copy;
-}
-
-/** Options for the user who sends a test request: a username, groups or a service account. */
-export interface UserOptions {
-  /**
-   * A username or a complete `userInfo`. A username gets the groups that it would have in a real cluster.
-   * @default "alice"
-   */
-  user?: string | UserInfo;
-  /** Groups to add to those implied by the username, such as `system:authenticated`. */
-  groups?: readonly string[];
-  /** A service account instead of `user`: `namespace:name`, as in `kubectl create rolebinding --serviceaccount`. */
-  serviceAccount?: string;
-}
-
-/**
- * Creates the `userInfo` of a test request, with the same groups as in a real cluster.
- *
- * @throws Error if the fields contradict each other
- */
-export function createUserInfo({ user, groups = [], serviceAccount }: UserOptions): UserInfo {
-  if (typeof user === "object") {
-    if (groups.length > 0 || serviceAccount !== undefined) {
-      throw new Error("userInfo already contains the groups of the user: remove the options groups and serviceAccount");
-    }
-    return copyJson(user);
-  }
-  if (serviceAccount !== undefined) {
-    if (user !== undefined) throw new Error("set either user or serviceAccount, not both");
-    if (!/^[^:/]+:[^:/]+$/.test(serviceAccount)) {
-      throw new Error(`serviceAccount must be "namespace:name", not "${serviceAccount}"`);
-    }
-  }
-  const username = serviceAccount === undefined ? (user ?? "alice") : `system:serviceaccount:${serviceAccount}`;
-  return { username, groups: [...new Set([...groups, ...groupsOfName(username)])] };
-}
-
-/**
- * Returns the groups that Kubernetes derives from a user name, such as `system:nodes`.
- * Source: `k8s.io/apiserver/pkg/authentication/{user,serviceaccount,group}`
- */
-function groupsOfName(username: string): string[] {
-  if (username === "system:anonymous") return ["system:unauthenticated"];
-  const [, namespace] = /^system:serviceaccount:([^:]+):/.exec(username) ?? [];
-  if (namespace !== undefined) {
-    return ["system:serviceaccounts", `system:serviceaccounts:${namespace}`, "system:authenticated"];
-  }
-  if (username.startsWith("system:node:")) return ["system:nodes", "system:authenticated"];
-  return ["system:authenticated"];
 }

@@ -11,7 +11,7 @@ export interface ResourceOfKind {
 }
 
 /** Kinds of objects that clients send to a subresource, such as an Eviction to `pods/eviction`. */
-const ofSubresources = new Set(["autoscaling/Scale", "policy/Eviction", "authentication.k8s.io/TokenRequest"]);
+const SUBRESOURCE_KINDS = new Set(["autoscaling/Scale", "policy/Eviction", "authentication.k8s.io/TokenRequest"]);
 
 /**
  * Returns the API resource of a kind, such as `pods` for `Pod`.
@@ -21,7 +21,7 @@ const ofSubresources = new Set(["autoscaling/Scale", "policy/Eviction", "authent
  */
 export function resourceOfKind(apiVersion: string, kind: string): ResourceOfKind {
   const [group, version] = splitApiVersion(apiVersion);
-  if (ofSubresources.has(`${group}/${kind}`)) {
+  if (SUBRESOURCE_KINDS.has(`${group}/${kind}`)) {
     throw new Error(
       `a ${kind} is sent to a subresource: set options.resource, such as apps/v1/deployments, and options.subResource`,
     );

@@ -16,18 +16,19 @@ import { getRejection } from "./result.ts";
 
 /** Returns the server's namespace, which its webhooks exclude. */
 export function getOwnNamespace({ namespace }: Pipeline): string {
-  // A kubeconfig without a namespace yields `default`, where `gatewright manifests` never installs a server.
+  // Treat `default` as unset: a kubeconfig without a namespace yields it, and `gatewright manifests` never installs
+  // there.
   return namespace === undefined || namespace === "default" ? "gatewright-system" : namespace;
 }
 
 /** Returns the webhooks that a server with this pipeline would register, with their default exclusions. */
 function listInterceptors(pipeline: Pipeline): Interceptor[] {
-  const interceptors = registered.get(pipeline) ?? createInterceptors(pipeline);
-  registered.set(pipeline, interceptors);
+  const interceptors = interceptorCache.get(pipeline) ?? createInterceptors(pipeline);
+  interceptorCache.set(pipeline, interceptors);
   return interceptors;
 }
 
-const registered = new WeakMap<Pipeline, Interceptor[]>();
+const interceptorCache = new WeakMap<Pipeline, Interceptor[]>();
 
 function createInterceptors(pipeline: Pipeline): Interceptor[] {
   const service = { name: "gatewright", namespace: getOwnNamespace(pipeline) };
@@ -76,7 +77,7 @@ export function sendRequest(
       const patch = call.patch as Exclude<WebhookResponse["effect"], string>;
       const before = sent.object;
       const after = patch.length === 0 ? before : (applyPatch(before, patch) as unknown as AdmissionObject);
-      // The API server decodes the result of each webhook, but validates only the result of the last one.
+      // Keep only decoding errors: the API server decodes each webhook's result, but validates only the last one.
       const issue = findValidationError(sent, after);
       const validationError = issue?.reason === "InternalError" ? issue : undefined;
       return {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { createUserInfo } from "./requests.ts";
+import { createUserInfo } from "./user-info.ts";
 
 describe("createUserInfo({ user, groups, serviceAccount })", () => {
   it("returns the groups that Kubernetes adds to a user", () => {

@@ -10,9 +10,9 @@ const LABEL_KEY = new RegExp(`^(?:(?=[^/]{1,253}/)${DNS_LABEL}(?:\\.${DNS_LABEL}
 const LABEL_VALUE = new RegExp(`^(?:${LABEL_NAME})?$`);
 
 /**
- * Returns the API server's error for the object that mutators have made of a request's object. Knows the identity and
- * the metadata of all kinds, and the most common strings of built-in kinds. Tests often have incomplete objects, so only
- * new errors count.
+ * Returns the error with which the API server would reject a mutated object. Checks the identity and metadata of all
+ * kinds, and the most common string fields of built-in kinds. Test objects are often incomplete, so errors that the
+ * original object already has are ignored.
  */
 export function findValidationError(
   request: AdmissionRequest,
@@ -40,7 +40,8 @@ function listValidationErrors(
     if (value === null || value === undefined || typeof value === "string") continue;
     reject(500, "InternalError", `${path.join(".")} must be a string, not ${JSON.stringify(value)}`);
   }
-  // The API server fills in a missing namespace, and removes the namespace of a cluster-scoped object.
+  // Compare only if both are set: the API server fills in a missing namespace, and clears it for cluster-scoped
+  // objects.
   if (namespace && original.namespace && namespace !== original.namespace) {
     reject(400, "BadRequest", "a mutator cannot change metadata.namespace");
   }
@@ -52,11 +53,9 @@ function listValidationErrors(
     if (LABEL_VALUE.test(value ?? "")) continue;
     reject(422, "Invalid", `the value ${JSON.stringify(value)} of the label ${key} must have ${rule}`);
   }
-  // Only the keys of annotations can have capital letters in their prefix.
-  for (const key of [
-    ...Object.keys(labels ?? {}),
-    ...Object.keys(annotations ?? {}).map((text) => text.toLowerCase()),
-  ]) {
+  // Lowercase annotation keys, because unlike label keys, they may have capital letters in their prefix.
+  const annotationKeys = Object.keys(annotations ?? {}).map((key) => key.toLowerCase());
+  for (const key of [...Object.keys(labels ?? {}), ...annotationKeys]) {
     if (LABEL_KEY.test(key)) continue;
     reject(422, "Invalid", `after an optional prefix such as example.com/, the key "${key}" must have ${rule}`);
   }
@@ -66,7 +65,7 @@ function listValidationErrors(
 /** Yields the values that the API server decodes as strings. */
 function* listStrings(value: unknown, path: readonly string[]): Generator<[path: string[], value: unknown]> {
   if (typeof value !== "object" || value === null) return;
-  // These fields hold objects or schemas of other kinds.
+  // Check only the metadata of these kinds, because they embed arbitrary objects or schemas.
   if (isRecord(value) && ["ControllerRevision", "CustomResourceDefinition"].includes(String(value["kind"]))) {
     return yield* listStrings(value["metadata"], ["metadata"]);
   }

@@ -11,12 +11,13 @@ const NEWEST = 37;
 /** Returns the version that a binary of a control plane prints, such as `1.34.3`, or else `unknown`. */
 export async function readVersion(file: string): Promise<string> {
   const args = file.endsWith("kubectl") ? ["version", "--client"] : ["--version"];
-  // Variables such as ETCD_VERSION and KUBECONFIG must not have effects.
+  // Pass only PATH, so that variables such as ETCD_VERSION and KUBECONFIG can't affect the binary.
   const options = { env: { PATH: process.env.PATH }, timeout: 20_000 };
   const { stdout } = await promisify(execFile)(file, args, options).catch(() => ({ stdout: "" }));
   return /\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? "unknown";
 }
 
+/** Returns the minor version, or NaN, which fails every comparison, if the major version isn't `major`. */
 function getMinor(version: string, major: number): number {
   return version.startsWith(`${major}.`) ? Number(version.split(".")[1]) : Number.NaN;
 }

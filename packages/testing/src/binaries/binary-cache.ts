@@ -47,14 +47,14 @@ export async function cacheBinaries(options: CachedBinaries): Promise<string> {
   const guard = killOnParentExit(workspace);
   try {
     if (await isComplete()) return folder;
-    // A process that ended with the whole machine has left its workspace.
-    const left = (await readdir(parent)).filter((name) => name.startsWith(prefix));
-    for (const name of left) await rm(join(parent, name), { recursive: true, force: true });
+    // Remove workspaces that a machine crash left behind, before their guard could clean up.
+    const stale = (await readdir(parent)).filter((name) => name.startsWith(prefix));
+    for (const name of stale) await rm(join(parent, name), { recursive: true, force: true });
     await mkdir(workspace);
     const created = await create(workspace, guard);
     const missing = await findMissingBinaries(created, binaries);
     if (missing.length > 0) throw new Error(`${missing.join(", ")} was not created`);
-    // An incomplete directory exists only if a binary was removed from it.
+    // If someone deleted a binary from the cache, remove the incomplete directory so that the rename can succeed.
     if (!(await isComplete())) await rm(folder, { recursive: true, force: true });
     await rename(created, folder).catch(async (error: unknown) => {
       if (!(await isComplete())) throw error;
@@ -112,12 +112,12 @@ export function getUserCache(env: NodeJS.ProcessEnv): string {
 
 /**
  * Waits until no other process of this machine holds the lock for a directory, and takes the lock.
- * The system releases the lock when the process ends.
+ * The system releases the lock when the process exits.
  *
  * @param onWait - called once if another process holds the lock
  */
 async function takeLock(folder: string, onWait: () => void): Promise<Server | undefined> {
-  // Only Linux has sockets without a file. On other systems, several processes can do the same work.
+  // The lock is an abstract socket, which only Linux has. Elsewhere, concurrent processes may duplicate the work.
   if (process.platform !== "linux") return undefined;
   const socket = `\0gatewright-${createHash("sha256").update(folder).digest("hex")}`;
   for (let attempt = 0; ; attempt++) {

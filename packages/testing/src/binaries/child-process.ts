@@ -1,9 +1,7 @@
 import { spawn } from "node:child_process";
-import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { createServer, type Server } from "node:net";
 import { waitUntil } from "./wait-until.ts";
 
 /** Options for `startChild`, which starts a program as a child process. */
@@ -46,13 +44,13 @@ export async function untilReady(
   ready: (signal: AbortSignal) => Promise<boolean>,
   timeoutMs: number,
 ): Promise<void> {
-  // Another process on the port can accept the request and never respond.
-  const responded = () => child.ending() !== undefined || ready(AbortSignal.timeout(2_000));
-  const why = await waitUntil(responded, { what: `${child.name} to be ready`, timeoutMs }).then(
+  // Time out each probe, because another process on the port could accept the request and never respond.
+  const isReadyOrExited = () => child.ending() !== undefined || ready(AbortSignal.timeout(2_000));
+  const failure = await waitUntil(isReadyOrExited, { what: `${child.name} to be ready`, timeoutMs }).then(
     () => child.ending() && `${child.name} exited (${child.ending()}) before it was ready`,
     (error: Error) => error.message,
   );
-  if (why) throw new Error(`${why}. The last lines of its log:\n${await child.lastLines()}`);
+  if (failure) throw new Error(`${failure}. The last lines of its log:\n${await child.lastLines()}`);
 }
 
 /** Starts a child process in its own session, so that Ctrl-C only reaches the parent, which decides what to stop. */
@@ -114,7 +112,7 @@ export interface OrphanGuard {
   release(): Promise<void>;
 }
 
-// Each input line is the current list of process ids. The input ends when this process ends.
+// Each input line is the current list of process ids. The input closes when this process exits.
 const script = `
 pids=
 while read -r line; do pids=$line; done
@@ -135,50 +133,23 @@ export function killOnParentExit(dir: string): OrphanGuard {
     stdio: ["pipe", "ignore", "ignore"],
   });
   const ended = once(shell, "close");
-  // If the shell was killed, the error must not end this process.
+  // Ignore write errors, so that this process doesn't crash if the shell was killed.
   shell.stdin.on("error", () => {});
-  const tell = () => {
+  const sendPids = () => {
     if (shell.stdin.writable) shell.stdin.write(`${[...pids].join(" ")}\n`);
   };
 
   return {
     watch(pid) {
       pids.add(pid);
-      tell();
+      sendPids();
     },
     forget(pid) {
-      if (pids.delete(pid)) tell();
+      if (pids.delete(pid)) sendPids();
     },
     async release() {
       shell.stdin.end("released\n");
       await ended;
     },
   };
-}
-
-/**
- * Returns TCP ports on 127.0.0.1 that are free now.
- * Another process can take a port before the caller uses it, so the caller must be able to retry.
- */
-export async function freePorts(count: number): Promise<number[]> {
-  const servers = new Map<number, Server>();
-  try {
-    while (servers.size < count) {
-      // These ports are below the ephemeral range, so a process can restart on the same port.
-      const port = randomInt(10_000, 32_768);
-      if (servers.has(port)) continue;
-      const server = createServer();
-      const listening = once(server, "listening");
-      server.listen(port, "127.0.0.1");
-      try {
-        await listening;
-        servers.set(port, server);
-      } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
-      }
-    }
-    return [...servers.keys()];
-  } finally {
-    await Promise.all([...servers.values()].map((server) => once(server.close(), "close")));
-  }
 }

@@ -35,7 +35,7 @@ export async function downloadControlPlane(
   if (os !== "linux") throw new Error(`Kubernetes publishes no kube-apiserver for ${os}`);
   const release = `etcd-v${etcd}-${os}-${arch}`;
   const base = `${releases.etcd}/v${etcd}`;
-  // This small file comes first, so that a second host that is blocked does not waste the large downloads.
+  // Fetch etcd's checksums first, to fail before the large downloads if its host is unreachable.
   const sums = (await readText(`${base}/SHA256SUMS`)).split("\n").map((line) => line.split(/\s+/));
   log(`Downloading Kubernetes ${kubernetes} and etcd ${etcd} to the cache (about 300 MB, first run only)`);
   const bin = join(workspace, "bin");
@@ -49,36 +49,36 @@ export async function downloadControlPlane(
   const [checksum = ""] = sums.find(([, file]) => file === `${release}.tar.gz`) ?? [];
   const archive = join(workspace, "etcd.tar.gz");
   await download(`${base}/${release}.tar.gz`, checksum, archive, log);
-  const only = ["--strip-components=1", `${release}/etcd`];
-  await promisify(execFile)("tar", ["-xzf", archive, "-C", bin, ...only]);
+  const etcdOnly = ["--strip-components=1", `${release}/etcd`];
+  await promisify(execFile)("tar", ["-xzf", archive, "-C", bin, ...etcdOnly]);
   return bin;
 }
 
 async function readText(url: string): Promise<string> {
-  const { response, alive } = await open(url);
-  return response.text().finally(alive.end);
+  const { response, stallTimer } = await open(url);
+  return response.text().finally(stallTimer.clear);
 }
 
 async function download(url: string, checksum: string, file: string, log: (line: string) => void): Promise<void> {
-  const { response, alive } = await open(url);
+  const { response, stallTimer } = await open(url);
   const total = Number(response.headers.get("content-length"));
   const hash = createHash("sha256");
   let received = 0;
-  let told = Date.now();
+  let lastLoggedAt = Date.now();
   const megabytes = (bytes: number) => Math.round(bytes / 1_000_000);
   const name = url.slice(url.lastIndexOf("/") + 1);
   await pipeline(async function* () {
     for await (const chunk of response.body ?? []) {
       hash.update(chunk);
-      if (megabytes(received + chunk.length) > megabytes(received)) alive.refresh();
+      if (megabytes(received + chunk.length) > megabytes(received)) stallTimer.refresh();
       received += chunk.length;
-      if (Date.now() - told >= PROGRESS_MS) {
-        told = Date.now();
+      if (Date.now() - lastLoggedAt >= PROGRESS_MS) {
+        lastLoggedAt = Date.now();
         log(`  ${name}: ${megabytes(received)} of ${megabytes(total)} MB`);
       }
       yield chunk;
     }
-  }, createWriteStream(file)).finally(alive.end);
+  }, createWriteStream(file)).finally(stallTimer.clear);
   const actual = hash.digest("hex");
   if (actual !== checksum) {
     const published = checksum || "missing";
@@ -88,7 +88,7 @@ async function download(url: string, checksum: string, file: string, log: (line:
 
 /**
  * Sends a GET request for a download.
- * Aborts the request if the host does not respond within 5 s, or if `alive.refresh()` is not called for 15 s.
+ * Aborts the request if the host does not respond within 5 s, or if `stallTimer.refresh()` is not called for 15 s.
  */
 async function open(url: string) {
   const { host } = new URL(url);
@@ -97,7 +97,7 @@ async function open(url: string) {
     setTimeout(() => {
       controller.abort(new Error(`${host}: ${what} in ${milliseconds / 1000} s`));
     }, milliseconds);
-  const connecting = abortAfter(CONNECT_MS, "no response");
+  const connectTimer = abortAfter(CONNECT_MS, "no response");
   const response = await fetch(url, { signal: controller.signal })
     .catch((error: unknown) => {
       controller.signal.throwIfAborted();
@@ -105,14 +105,14 @@ async function open(url: string) {
       const reason = cause instanceof Error ? cause.message : String(cause);
       throw new Error(reason.includes(host) ? reason : `${host}: ${reason}`, { cause });
     })
-    .finally(() => clearTimeout(connecting));
+    .finally(() => clearTimeout(connectTimer));
   if (!response.ok) {
     await response.body?.cancel();
     throw new Error(`${url}: ${response.status} ${response.statusText}`);
   }
-  const silence = abortAfter(STALL_MS, "less than 1 MB");
+  const timer = abortAfter(STALL_MS, "less than 1 MB");
   return {
     response,
-    alive: { refresh: () => silence.refresh(), end: () => clearTimeout(silence) },
+    stallTimer: { refresh: () => timer.refresh(), clear: () => clearTimeout(timer) },
   };
 }

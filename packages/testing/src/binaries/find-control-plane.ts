@@ -2,7 +2,13 @@ import { join, resolve } from "node:path";
 import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
 import { downloadControlPlane } from "./download-control-plane.ts";
 import { findCondaInstaller, installFromConda, NO_INSTALLER } from "./install-from-conda.ts";
-import { type CachedBinaries, cacheBinaries, findMissingBinaries, getCacheDirectory } from "./binary-cache.ts";
+import {
+  type CachedBinaries,
+  cacheBinaries,
+  findMissingBinaries,
+  getCacheDirectory,
+  isExecutable,
+} from "./binary-cache.ts";
 import { findControlPlaneInPath, readVersion } from "./binaries-in-path.ts";
 import { openRecentFailures } from "./recent-failures.ts";
 
@@ -156,25 +162,25 @@ async function isCached({ cache }: CachedSource): Promise<boolean> {
 }
 
 function getCached({ source, versions, cache }: CachedSource): FoundControlPlane {
-  return { source, versions, ...getBinaries(getCacheDirectory(cache), true) };
+  return { source, versions, ...getBinaries(getCacheDirectory(cache), { hasControllerManager: true }) };
 }
 
-/** Downloads the binaries of a source, unless this has failed recently. Returns the reason of a failure. */
+/** Downloads the binaries of a source, unless this has failed recently. Returns the error message on failure. */
 async function fillCache(
   { key, cache }: CachedSource,
   failures: ReturnType<typeof openRecentFailures>,
 ): Promise<string | undefined> {
-  const rejectAfterFailure = async () => {
+  const throwIfRecentlyFailed = async () => {
     const reason = await failures.get(key);
     if (reason !== undefined) throw new Error(reason);
   };
   try {
-    await rejectAfterFailure();
+    await throwIfRecentlyFailed();
     await cacheBinaries({
       ...cache,
       async create(workspace, guard) {
-        // Another process can have failed while this process waited for the lock.
-        await rejectAfterFailure();
+        // Check again, because another process may have failed while this one waited for the lock.
+        await throwIfRecentlyFailed();
         return cache.create(workspace, guard).catch(async (error: Error) => {
           await failures.add(key, error.message);
           throw error;
@@ -204,9 +210,9 @@ async function findAssets(
         "Set KUBEBUILDER_ASSETS to a directory with kube-apiserver, etcd and kubectl, or unset it.",
     );
   }
-  const [noManager] = await findMissingBinaries(folder, ["kube-controller-manager"]);
-  if (noManager) log(`KUBEBUILDER_ASSETS (${folder}) has no kube-controller-manager`);
-  const binaries = getBinaries(folder, noManager === undefined);
+  const hasControllerManager = await isExecutable(join(folder, "kube-controller-manager"));
+  if (!hasControllerManager) log(`KUBEBUILDER_ASSETS (${folder}) has no kube-controller-manager`);
+  const binaries = getBinaries(folder, { hasControllerManager });
   const [kubernetes, etcd] = await Promise.all([readVersion(binaries.kubeApiserver), readVersion(binaries.etcd)]);
   if (required && (kubernetes !== required.kubernetes || etcd !== required.etcd)) {
     throw new ControlPlaneUnavailable(
@@ -218,7 +224,10 @@ async function findAssets(
   return { source: "KUBEBUILDER_ASSETS", versions: { kubernetes, etcd }, ...binaries };
 }
 
-function getBinaries(folder: string, hasControllerManager: boolean): ControlPlaneBinaries {
+function getBinaries(
+  folder: string,
+  { hasControllerManager }: { hasControllerManager: boolean },
+): ControlPlaneBinaries {
   return {
     folder,
     etcd: join(folder, "etcd"),

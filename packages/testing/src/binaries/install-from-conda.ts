@@ -18,7 +18,7 @@ export interface CondaInstallation {
   log: (line: string) => void;
   /** The environment variables of the installer. `PATH`, `MAMBA_EXE` and `CONDA_EXE` say where the installer is. */
   env: NodeJS.ProcessEnv;
-  /** Milliseconds after which an installer that writes no data is ended. @default 45_000 */
+  /** Milliseconds after which an installer that writes no data is killed. @default 45_000 */
   stallTimeoutMs?: number;
 }
 
@@ -32,7 +32,7 @@ export async function findCondaInstaller(env: NodeJS.ProcessEnv): Promise<string
     const [file] = await findInPath(name, env);
     if (file) return file;
   }
-  // The installers' setup for a shell defines a function and these variables, and need not change PATH.
+  // Fall back to these variables, because an installer's shell hook sets them without necessarily changing PATH.
   for (const file of [env.MAMBA_EXE, env.CONDA_EXE]) {
     if (file && (await isExecutable(file))) return file;
   }
@@ -57,7 +57,7 @@ export async function installFromConda(installation: CondaInstallation): Promise
   await runInstaller(installer, args, installation);
   const bin = join(workspace, "bin");
   await mkdir(bin);
-  // The originals can be symbolic links into the installer's cache.
+  // Copy instead of moving, because the originals can be symbolic links into the installer's cache.
   for (const name of binaries) await copyFile(join(prefix, "bin", name), join(bin, name));
   return bin;
 }
@@ -68,7 +68,7 @@ async function runInstaller(
   { workspace, guard, log, env, stallTimeoutMs = 45_000 }: CondaInstallation,
 ): Promise<void> {
   const name = basename(installer);
-  // The installers print no progress into a pipe. With their cache in the workspace, its size shows the progress.
+  // The installers print no progress to a pipe, so put their cache in the workspace and watch its size instead.
   const downloads = join(workspace, "downloads");
   await mkdir(downloads);
   const child = spawn(installer, args, {
@@ -91,7 +91,7 @@ async function runInstaller(
   const stall = setTimeout(() => {
     isStalled = true;
     child.kill("SIGKILL");
-    // A child of the installer can keep the pipe open.
+    // Close the pipe too, or a child of the installer could hold it open and delay the `close` event.
     child.stderr.destroy();
   }, stallTimeoutMs);
   const showProgress = async () => {
@@ -118,7 +118,7 @@ async function runInstaller(
   }
 }
 
-/** Returns the bytes in a directory whose files can vanish at any time. */
+/** Returns the size of a directory in bytes, ignoring files that disappear meanwhile. */
 async function getSize(folder: string): Promise<number> {
   const names = await readdir(folder, { recursive: true }).catch(() => []);
   const files = await Promise.all(names.map((name) => lstat(join(folder, name)).catch(() => undefined)));

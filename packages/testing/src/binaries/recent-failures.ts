@@ -5,13 +5,13 @@ import { getUserCache } from "./binary-cache.ts";
 
 const RETRY_AFTER_MS = 3_600_000;
 
-/** Remembers failed downloads for an hour in the user's cache, so that not each test process waits for them again. */
+/** Remembers failed downloads for an hour in the user's cache, so that other test processes don't retry them. */
 export function openRecentFailures(env: NodeJS.ProcessEnv) {
   const folder = join(getUserCache(env), "gatewright", "failed-downloads");
   const getFile = (key: string) => join(folder, createHash("sha256").update(key).digest("hex"));
   return {
     folder,
-    /** Returns the reason of a failure in the last hour. */
+    /** Returns why the download failed, if it did so in the last hour. */
     async get(key: string): Promise<string | undefined> {
       try {
         const { mtimeMs } = await stat(getFile(key));
@@ -22,7 +22,7 @@ export function openRecentFailures(env: NodeJS.ProcessEnv) {
       }
     },
     async add(key: string, reason: string): Promise<void> {
-      // An error of a full disk must not replace the reason.
+      // Ignore write errors, such as a full disk, so that they don't mask the download's error.
       await mkdir(folder, { recursive: true })
         .then(() => writeFile(getFile(key), reason))
         .catch(() => {});

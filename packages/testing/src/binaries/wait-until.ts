@@ -22,10 +22,10 @@ export async function waitUntil<Result>(
   condition: () => Result | Promise<Result>,
   { what, timeoutMs = 30_000, intervalMs }: WaitOptions,
 ): Promise<Result> {
-  const began = performance.now();
+  const startedAt = performance.now();
   let cause: unknown;
-  const over = new AbortController();
-  const asking = async () => {
+  const finished = new AbortController();
+  const poll = async () => {
     for (;;) {
       try {
         const result = await condition();
@@ -34,15 +34,15 @@ export async function waitUntil<Result>(
       } catch (error) {
         cause = error;
       }
-      if (over.signal.aborted) return undefined;
-      // Each call costs CPU time, which the awaited processes need.
-      const pauseMs = (performance.now() - began) / 10;
+      if (finished.signal.aborted) return undefined;
+      // Back off over time, because polling takes CPU time from the processes being waited for.
+      const pauseMs = (performance.now() - startedAt) / 10;
       await delay(intervalMs ?? Math.min(500, Math.max(20, pauseMs)));
     }
   };
-  const timer = delay(timeoutMs, undefined, { signal: over.signal }).catch(() => undefined);
-  const result = await Promise.race([asking(), timer]);
-  over.abort();
+  const timer = delay(timeoutMs, undefined, { signal: finished.signal }).catch(() => undefined);
+  const result = await Promise.race([poll(), timer]);
+  finished.abort();
   if (result) return result;
   const last = cause instanceof Error ? `: ${cause.message}` : "";
   throw new Error(`timeout: waited ${timeoutMs / 1000} s for ${what}${last}`, { cause });

@@ -2,25 +2,27 @@ import type { AdmissionObject, AdmissionRequest, KubernetesObject, Operation } f
 import { createRequest, isEqualData, resourceKey } from "@gatewright/core/k8s";
 import type { AdmissionResult, SkippedWebhook } from "../admission/admit.ts";
 import { listAt, type Path, setAt } from "../objects/changes.ts";
-import { toSent } from "../objects/shapes.ts";
+import { toDefaulted } from "../objects/shapes.ts";
 
-/** A running plugin with the configuration, the cluster and the user of one test case. */
+/**
+ * The context in which variants of one test case are sent: a running plugin with the case's config, cluster and user.
+ */
 export interface Attempt {
   /** The request of the case. */
   readonly request: AdmissionRequest;
-  /** The requests in `allows` with the same resource, user and settings. A way that one of them takes is no finding. */
+  /** The requests in `allows` with the same resource, user and settings. A bypass that they use isn't reported. */
   readonly intended: readonly AdmissionRequest[];
-  /** False if a mutator denies. */
+  /** Whether the plugin has a `validate` hook. If not, its denials come from a mutator. */
   readonly hasValidator: boolean;
   /** Returns whether the plugin's `on` selects a request. */
   selects(request: AdmissionRequest): boolean;
   /** Sends a request as the API server does. The plugin's reads find `stored` in the cluster. */
   send(request: AdmissionRequest, stored?: AdmissionObject): Promise<AdmissionResult>;
-  /** Returns the errors of the plugin's mutators. Validators do not get an invalid object. */
+  /** Sends a request only to the mutators, and returns their errors. Use it for objects that may be invalid. */
   sendToMutators(request: AdmissionRequest): Promise<AdmissionResult["errors"]>;
   /** Returns the CustomResourceDefinition of the request's resource, if the case's cluster has it. */
   findDefinition(): Promise<KubernetesObject | undefined>;
-  /** The findings of earlier cases, by key. They need no second proof. */
+  /** The findings of earlier cases, by key. Searches skip these keys. */
   readonly found: ReadonlyMap<string, Finding>;
 }
 
@@ -28,9 +30,9 @@ export interface Attempt {
 export interface Finding {
   /** The key in `acceptedBypasses`, such as `update spec.type`. */
   readonly key: string;
-  /** The error with its line. Several missing fields can lead to the same one. */
-  readonly place?: string;
-  /** What a user can do. The commands follow this sentence. */
+  /** The error that the plugin threw, with its source location. Findings with the same error are reported once. */
+  readonly error?: string;
+  /** A sentence that describes what a user can do. It's printed above the commands. */
   readonly story: string;
   readonly commands: readonly string[];
   /** Sentences about the result and the fix. */
@@ -41,15 +43,17 @@ export interface Finding {
   readonly isNote?: boolean;
 }
 
+export type UnkeyedFinding = Omit<Finding, "key">;
+
 /** An object that the plugin allows, from which a user can start. */
 export interface Start {
-  /** As the author has written it. */
+  /** The object as written in the test, without defaults. */
   readonly written: AdmissionObject;
   /** With defaults, and with the changes of the plugin's mutators. */
   readonly stored: AdmissionObject;
   /** The beginning of a story, such as `A user can create the allowed Service "a", and then`. */
   readonly story: string;
-  /** Empty if the story names an object of the author. */
+  /** The commands that create the object. Empty if the story refers to an object in the suite. */
   readonly commands: readonly string[];
 }
 
@@ -72,7 +76,7 @@ const SERVER_FIELDS = {
 
 /** Returns an object as the API server has stored it. */
 export function toStored(object: AdmissionObject): AdmissionObject {
-  const sent = toSent(object);
+  const sent = toDefaulted(object);
   return { ...sent, metadata: { ...SERVER_FIELDS, ...sent.metadata } };
 }
 
@@ -81,7 +85,7 @@ export function toScale({ metadata }: AdmissionObject, replicas: unknown, runnin
     apiVersion: "autoscaling/v1",
     kind: "Scale",
     metadata: { name: metadata?.name, namespace: metadata?.namespace },
-    // Go omits 0.
+    // Omit 0, as the API server does when it serializes a Scale.
     spec: { replicas: replicas || undefined },
     status: { replicas: running },
   } as AdmissionObject;
@@ -92,8 +96,11 @@ export function toEviction({ metadata }: AdmissionObject): AdmissionObject {
   return { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } } as AdmissionObject;
 }
 
-/** Returns a request by the same user. It is a dry run, so that the plugin has no side effects. */
-export function vary(
+/**
+ * Builds a variant of a request, for the same user and resource. It's a dry run, so that the plugin has no side
+ * effects.
+ */
+export function buildVariant(
   { resource, userInfo, operation, options, uid }: AdmissionRequest,
   variant: Variant,
 ): AdmissionRequest {
@@ -103,24 +110,26 @@ export function vary(
     uid,
     resource,
     userInfo,
-    object: object && (oldObject === null ? toSent(object) : toStored(object)),
+    object: object && (oldObject === null ? toDefaulted(object) : toStored(object)),
     oldObject: oldObject && toStored(oldObject),
     options: (operation === variant.operation && options) || undefined,
     dryRun: true,
   });
 }
 
+/** Returns whether the plugin denied a request, as opposed to allowing it or throwing. */
 export const isDenied = ({ deniedBy, errors }: AdmissionResult): boolean =>
   deniedBy !== undefined && errors.length === 0;
 
-export function create(attempt: Attempt, object: AdmissionObject): Promise<AdmissionResult> {
-  return attempt.send(vary(attempt.request, { operation: "CREATE", object }));
+/** Sends a dry-run CREATE of an object as the test case's user. */
+export function sendCreate(attempt: Attempt, object: AdmissionObject): Promise<AdmissionResult> {
+  return attempt.send(buildVariant(attempt.request, { operation: "CREATE", object }));
 }
 
 /** The subresources that the roles `edit` and `admin` cannot write. */
 export const PRIVILEGED = ["status", "finalize", "resize", "ephemeralcontainers"];
 
-/** Returns the right that an update needs. Few users can take a way that needs more than `admin`, so it is a note. */
+/** Returns the RBAC permission that an update needs. If the `admin` role lacks it, the finding is only a note. */
 export function toUpdatePermissions(
   { resource }: AdmissionRequest,
   subResource?: string,
@@ -154,12 +163,12 @@ export function explainAllowed(
 ): string {
   const key = [resourceKey(resource, resource.version), subResource].filter(Boolean).join("/");
   const { field, reason } = findSkipped(attempt, result) ?? {};
-  const next = hint && `\n${hint}`;
-  if (field === undefined) return `The plugin gets this ${operation} of ${key}, and allows it.${next}`;
+  const hintLine = hint && `\n${hint}`;
+  if (field === undefined) return `The plugin gets this ${operation} of ${key}, and allows it.${hintLine}`;
   if (field !== "rules") return `The plugin does not get this request: ${reason}.`;
   if (subResource === undefined)
-    return `The plugin does not get this request. Add "${operation}" to on["${key}"].${next}`;
-  return `The plugin does not get this request. Add "${key}": ["${operation}"] to on.${next}`;
+    return `The plugin does not get this request. Add "${operation}" to on["${key}"].${hintLine}`;
+  return `The plugin does not get this request. Add "${key}": ["${operation}"] to on.${hintLine}`;
 }
 
 /** Returns an object with the name and the namespace of another one. */
@@ -196,16 +205,20 @@ export async function isIntendedPlace(
     const older = isEphemeral ? listAt(oldObject, allowedList) : [];
     for (const element of listAt(object, allowedList)) {
       if (older.some((other) => isEqualData(other, element)) || !(await hasCause(element))) continue;
-      if (await decides(attempt, created, setAt(created, deniedList, [element]))) return true;
+      if (await deniesOnlyVariant(attempt, created, setAt(created, deniedList, [element]))) return true;
     }
   }
   return false;
 }
 
 /**
- * Returns whether the plugin allows an object, but denies its variant. This is not so if a case is allowed for another
- * reason, such as an exempt name or an older object.
+ * Returns whether the plugin allows an object, but denies its variant. This rules out cases that are allowed for an
+ * unrelated reason, such as an exempt name or an unchanged existing object.
  */
-export async function decides(attempt: Attempt, object: AdmissionObject, variant: AdmissionObject): Promise<boolean> {
-  return (await create(attempt, object)).allowed && isDenied(await create(attempt, variant));
+export async function deniesOnlyVariant(
+  attempt: Attempt,
+  object: AdmissionObject,
+  variant: AdmissionObject,
+): Promise<boolean> {
+  return (await sendCreate(attempt, object)).allowed && isDenied(await sendCreate(attempt, variant));
 }

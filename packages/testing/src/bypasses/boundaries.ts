@@ -3,35 +3,41 @@ import { describeChanges, getAt, listFields, type Path, setAt, toFieldName } fro
 import { toCreateCommand } from "../objects/commands.ts";
 import { isKnownKind } from "../objects/shapes.ts";
 import { findCustomFields } from "./custom-fields.ts";
-import { create, describeUser, type Finding, isDenied, type Start, type Attempt } from "./attempt.ts";
+import { sendCreate, describeUser, type Finding, isDenied, type Start, type Attempt } from "./attempt.ts";
 
-/** A comparison that can lack its separator. */
+/** A prefix or suffix check that a plugin may have written without the separator. */
 interface Boundary {
   /** Matches each segment of a value at which the comparison can stop. */
   readonly segments: RegExp;
+  /** Turns a segment into a lookalike that passes such a check. */
   extend(segment: string): string;
-  /** The plugin must deny these. Otherwise, its rule is about a part of a name, such as the prefix `team-`. */
+  /** Returns segments that the plugin must deny. Otherwise, it matches partial names such as `team-` on purpose. */
   listControls(segment: string): string[];
   explain(before: string, segment: string, after: string): string;
 }
 
-const toOther = (character: string) =>
-  /\d/.test(character) ? (character === "1" ? "2" : "1") : character === "a" ? "b" : "a";
+/** Returns a different digit for a digit, and otherwise a different letter. */
+function changeCharacter(character: string): string {
+  if (/\d/.test(character)) return character === "1" ? "2" : "1";
+  return character === "a" ? "b" : "a";
+}
 
 export const BOUNDARIES: Readonly<Record<string, Boundary>> = {
   "domain as suffix": {
+    // Each DNS label of a host, except for the last one. Dotted names in the path don't count.
     segments: /(?<=^|[.@]|\/\/)(?<!\w\/.*)[a-z\d][\w-]{0,58}(?=\.[a-z])/g,
     extend: (label) => `not${label}`,
-    listControls: (label) => [label.replace(/^./, toOther), `${label}x`],
+    listControls: (label) => [label.replace(/^./, changeCharacter), `${label}x`],
     explain(_before, label, after) {
       const domain = label + after.replace(/[/:].*/, "");
       return `This is a different domain. Include the dot: check that the domain is "${domain}", or ends with ".${domain}".`;
     },
   },
   "path as prefix": {
+    // Each name after a slash, and a leading name without dots before the first slash.
     segments: /(?<=\/)[a-z][\w.-]*|^[a-z][\w-]*(?=\/)/gi,
     extend: (segment) => (segment.includes(".") ? `${segment}.unrelated.test` : `${segment}-other`),
-    listControls: (segment) => [segment.replace(/.$/, toOther), `x${segment}`],
+    listControls: (segment) => [segment.replace(/.$/, changeCharacter), `x${segment}`],
     explain: (before, segment) =>
       `This is a different location. Include the slash: check that it is "${before}${segment}", or starts with "${before}${segment}/".`,
   },
@@ -40,7 +46,7 @@ export const BOUNDARIES: Readonly<Record<string, Boundary>> = {
 /** The fields of built-in resources that can hold a host, a path or a URL. */
 const LOCATIONS = /^data\.|\.(?:hosts?|hostnames|externalName|server|image|path|mountPath|env\.value)$/;
 
-/** Number of values that the tester changes in one object. */
+/** The maximum number of values that the tester changes in one object. */
 const MAX_VALUES = 8;
 
 /** Tries values that pass an `endsWith` without the dot, or a `startsWith` without the slash. */
@@ -50,11 +56,15 @@ export async function findBoundaries(
   denied: AdmissionObject,
 ): Promise<Finding[]> {
   const custom = await findCustomFields(attempt);
-  // The data of a Secret is base64.
-  const isLocation = (path: Path) =>
-    path.at(-2) === "annotations" ||
-    (isKnownKind(written) ? written.kind !== "Secret" && LOCATIONS.test(toFieldName(path)) : custom?.isFreeText(path));
-  const values = listStrings(written).filter(({ path, value }) => value !== getAt(denied, path) && isLocation(path));
+  const isLocation = (path: Path) => {
+    if (path.at(-2) === "annotations") return true;
+    if (!isKnownKind(written)) return custom?.isFreeText(path);
+    // Skip Secrets, because their data is base64-encoded.
+    return written.kind !== "Secret" && LOCATIONS.test(toFieldName(path));
+  };
+  const values = listLocationStrings(written).filter(
+    ({ path, value }) => value !== getAt(denied, path) && isLocation(path),
+  );
   const findings: Finding[] = [];
   for (const { path, value } of values.slice(0, MAX_VALUES)) {
     for (const [name, boundary] of Object.entries(BOUNDARIES)) {
@@ -74,18 +84,18 @@ async function findLookalike(
   value: string,
 ) {
   const intended = attempt.intended
-    .flatMap(({ object }) => listStrings(object))
+    .flatMap(({ object }) => listLocationStrings(object))
     .filter((other) => toFieldName(other.path) === toFieldName(path))
     .flatMap((other) => other.value.match(boundary.segments) ?? []);
   for (const { 0: segment, index } of value.matchAll(boundary.segments)) {
     const [before, after] = [value.slice(0, index), value.slice(index + segment.length)];
-    const send = (other: string) => create(attempt, setAt(allowed, path, before + other + after));
+    const send = (other: string) => sendCreate(attempt, setAt(allowed, path, before + other + after));
     const lookalike = before + boundary.extend(segment) + after;
     const result = await send(boundary.extend(segment));
-    // A mutator may have replaced the value.
+    // It's not a bypass if a mutator replaced the value.
     let isBypass = result.allowed && getAt(result.object, path) === lookalike;
     for (const control of boundary.listControls(segment)) isBypass &&= isDenied(await send(control));
-    // An allowed case can extend this segment on purpose.
+    // It's not a bypass if an allowed case extends this segment on purpose.
     for (const other of intended.filter((text) => text !== segment && text.includes(segment)))
       isBypass &&= isDenied(await send(other));
     if (!isBypass) continue;
@@ -99,7 +109,7 @@ async function findLookalike(
 }
 
 /** Returns the strings that look like a host, a path or a URL. */
-function listStrings(object: unknown): { path: Path; value: string }[] {
+function listLocationStrings(object: unknown): { path: Path; value: string }[] {
   return listFields(object)
     .flatMap((path) => {
       const value = getAt(object, path);

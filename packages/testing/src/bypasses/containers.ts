@@ -16,9 +16,9 @@ import {
 } from "../objects/changes.ts";
 import { getName, kubectl, toCreateCommand } from "../objects/commands.ts";
 import { findWriters } from "../objects/fields.ts";
-import { listParts, toSent } from "../objects/shapes.ts";
+import { listParts, toDefaulted } from "../objects/shapes.ts";
 import {
-  create,
+  sendCreate,
   describeObject,
   describeUser,
   explainAllowed,
@@ -28,22 +28,31 @@ import {
   toStored,
   toUpdatePermissions,
   type Start,
+  type UnkeyedFinding,
   type Attempt,
-  vary,
+  buildVariant,
 } from "./attempt.ts";
 import { findUpdates } from "./updates.ts";
 import { createValidator } from "../objects/validation.ts";
 
-const ONLY_RUNNING = ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "resizePolicy", "restartPolicy"];
+/** Fields that only apply to long-running containers. */
+const LONG_RUNNING_FIELDS = [
+  "livenessProbe",
+  "readinessProbe",
+  "startupProbe",
+  "lifecycle",
+  "resizePolicy",
+  "restartPolicy",
+];
 
 /** The fields that a container in each list cannot have. Source: kubernetes/pkg/apis/core/validation */
 export const REJECTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   containers: ["restartPolicy"],
-  initContainers: ONLY_RUNNING,
-  ephemeralContainers: [...ONLY_RUNNING, "ports", "resources"],
+  initContainers: LONG_RUNNING_FIELDS,
+  ephemeralContainers: [...LONG_RUNNING_FIELDS, "ports", "resources"],
 };
 
-/** The application needs these fields. Nobody expects them in a sidecar, an init container or a debug container. */
+/** Fields that a rule may require of the application container without requiring them of other containers. */
 const APPLICATION_FIELDS = [
   "env",
   "envFrom",
@@ -71,7 +80,7 @@ interface Suspect {
   readonly list: string;
   readonly container: Fields;
   readonly cause: Cause;
-  /** Asks the plugin about another container in the same place. */
+  /** Returns whether the plugin denies another container in the same list. */
   readonly isForbidden: (container: Fields) => Promise<boolean>;
 }
 
@@ -100,7 +109,9 @@ export async function findOtherLists(attempt: Attempt, start: Start, denied: Adm
   return findings;
 }
 
-/** Tries to change an init container by an update. A plugin can check them in new objects, but only `containers` later. */
+/**
+ * Tries to update an init container, because a plugin may check all lists on CREATE but only `containers` on UPDATE.
+ */
 export async function findInitUpdates(
   attempt: Attempt,
   { written }: Start,
@@ -108,18 +119,20 @@ export async function findInitUpdates(
 ): Promise<Finding[]> {
   const specPath = findSpecPath(written);
   if (specPath === undefined || listAt(written, [...specPath, "initContainers"]).length > 0) return [];
-  const [before, after] = [written, denied].map((object) => {
+  const withInitContainerFrom = (object: AdmissionObject) => {
     const [first] = listAt(object, [...specPath, "containers"]);
-    const container = { ...withoutFields(first ?? {}, ONLY_RUNNING), name: "init" };
+    const container = { ...withoutFields(first ?? {}, LONG_RUNNING_FIELDS), name: "init" };
     return setAt(written, [...specPath, "initContainers"], [container]);
-  }) as [AdmissionObject, AdmissionObject];
+  };
+  const before = withInitContainerFrom(written);
+  const after = withInitContainerFrom(denied);
   if (isEqualData(before, after) || !createValidator(written)(before)) return [];
-  const { allowed, object } = await create(attempt, before);
+  const { allowed, object } = await sendCreate(attempt, before);
   if (!allowed || object === null) return [];
   const story = `${describeUser(attempt.request)} can create the ${describeObject(before)} with an init container, and then`;
   return findUpdates(
     attempt,
-    { written: before, stored: toSent(object), story, commands: [toCreateCommand(before)] },
+    { written: before, stored: toDefaulted(object), story, commands: [toCreateCommand(before)] },
     after,
   );
 }
@@ -130,6 +143,7 @@ export const findSpecPath = (object: AdmissionObject) =>
 const withoutFields = (container: Fields, fields: readonly string[]) =>
   Object.fromEntries(Object.entries(container).filter(([field]) => !fields.includes(field)));
 
+/** Finds the containers of the denied object that cause a denial, each reduced to the responsible fields. */
 async function findSuspects(attempt: Attempt, allowed: AdmissionObject, denied: AdmissionObject): Promise<Suspect[]> {
   const specPath = findSpecPath(allowed);
   if (specPath === undefined) return [];
@@ -142,26 +156,25 @@ async function findSuspects(attempt: Attempt, allowed: AdmissionObject, denied: 
       const model = existing[index] ?? listAt(allowed, [...specPath, "containers"])[0];
       if (model === undefined) continue;
       const harmless = { ...model, name: "extra" };
-      const add = (added: Fields) =>
-        [
-          [...existing, added],
-          [added, ...existing],
-        ].map((all) => setAt(allowed, path, all));
-      // Only a rule about each container denies it in each place, and alone. Others are about a sum or an order.
+      const addAtEachEnd = (added: Fields) => [
+        setAt(allowed, path, [...existing, added]),
+        setAt(allowed, path, [added, ...existing]),
+      ];
+      // Require a denial as the last, the first and the only container, to rule out rules about a total or an order.
       const isForbidden = async (added: Fields) => {
-        for (const object of [...add(added), setAt(allowed, path, [added])])
-          if (!isDenied(await create(attempt, object))) return false;
+        for (const object of [...addAtEachEnd(added), setAt(allowed, path, [added])])
+          if (!isDenied(await sendCreate(attempt, object))) return false;
         return true;
       };
       const change = (changes: readonly Change[]) => applyChanges<Fields>(harmless, changes);
       const causes = await findCauses(
         listChanges(harmless, { ...container, name: harmless.name }),
         (changes) => isForbidden(change(changes)),
-        (changes) => add(change(changes)).every(isValid),
+        (changes) => addAtEachEnd(change(changes)).every(isValid),
       );
       if (causes.length === 0) continue;
-      // The rule can deny any additional container.
-      if (isDenied(await create(attempt, setAt(allowed, path, [...existing, harmless])))) continue;
+      // Skip rules that deny any additional container, even a harmless one.
+      if (isDenied(await sendCreate(attempt, setAt(allowed, path, [...existing, harmless])))) continue;
       suspects.push(
         ...causes.map((cause) => ({ specPath, list, container: change(cause.changes), cause, isForbidden })),
       );
@@ -170,13 +183,17 @@ async function findSuspects(attempt: Attempt, allowed: AdmissionObject, denied: 
   return suspects;
 }
 
-type Proof = Promise<Omit<Finding, "key"> | undefined>;
-
-async function findInNewObject(attempt: Attempt, { written }: Start, suspect: Suspect, list: string): Proof {
+/** Tries to create an object that has the suspect container in `list`. */
+async function findInNewObject(
+  attempt: Attempt,
+  { written }: Start,
+  suspect: Suspect,
+  list: string,
+): Promise<UnkeyedFinding | undefined> {
   const path = [...suspect.specPath, list];
   const object = setAt(written, path, [...listAt(written, path), suspect.container]);
   if (!createValidator(written)(object)) return undefined;
-  const result = await create(attempt, object);
+  const result = await sendCreate(attempt, object);
   if (!result.allowed || !(await isStillForbidden(suspect, object, result.object, path))) return undefined;
   return {
     story: `${describeUser(attempt.request)} can add a container to ${toFieldName(path)}, and there ${describeChanges(suspect.cause.denied)}`,
@@ -185,13 +202,19 @@ async function findInNewObject(attempt: Attempt, { written }: Start, suspect: Su
   };
 }
 
-async function findEphemeral(attempt: Attempt, start: Start, suspect: Suspect, list: string): Proof {
+/** Tries to add the suspect container to an existing Pod, through the `ephemeralcontainers` subresource. */
+async function findEphemeral(
+  attempt: Attempt,
+  start: Start,
+  suspect: Suspect,
+  list: string,
+): Promise<UnkeyedFinding | undefined> {
   const { request } = attempt;
   const { stored } = start;
   const path = [...suspect.specPath, list];
   if (!findWriters(request.resource, path)?.includes("ephemeralcontainers")) return undefined;
   const { name, image } = suspect.container;
-  // kubectl debug adds such a container.
+  // Prefer a container with only a name and an image, because `kubectl debug` can add it.
   const plain = { name, image };
   const isPlainEnough = suspect.cause.denied.every(
     (change) => change.path[0] === "image" || change.value === undefined,
@@ -199,7 +222,7 @@ async function findEphemeral(attempt: Attempt, start: Start, suspect: Suspect, l
   for (const container of isPlainEnough ? [plain, suspect.container] : [suspect.container]) {
     const object = setAt(stored, path, [container]);
     if (!createValidator(stored)(object)) continue;
-    const update = vary(request, {
+    const update = buildVariant(request, {
       operation: "UPDATE",
       subResource: "ephemeralcontainers",
       object,
@@ -222,16 +245,16 @@ async function findEphemeral(attempt: Attempt, start: Start, suspect: Suspect, l
 }
 
 /** Returns whether the denied fields are still there after the mutators. */
-function isStillForbidden(
+async function isStillForbidden(
   suspect: Suspect,
   before: AdmissionObject,
   after: AdmissionObject | null,
   path: Path,
-): Promise<boolean> | false {
+): Promise<boolean> {
   const find = (object: unknown) => listAt(object, path).find(({ name }) => name === suspect.container["name"]);
   const mutated = find(after);
   if (mutated === undefined) return false;
-  const fixes = listChanges(find(toSent(before)), mutated);
+  const fixes = listChanges(find(toDefaulted(before)), mutated);
   const isFixed = fixes.some((fix) => suspect.cause.denied.some((change) => isEqualData(change.path, fix.path)));
   return !isFixed && suspect.isForbidden(mutated);
 }

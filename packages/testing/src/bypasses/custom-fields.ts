@@ -20,7 +20,7 @@ export interface CustomFields {
   readonly replicasPath: Path | undefined;
 }
 
-/** Keywords that can connect a field with its old value, or with other fields. */
+/** Keywords that can make a field's validity depend on its old value, or on other fields. */
 const CONSTRAINTS = ["x-kubernetes-validations", "oneOf", "anyOf", "allOf", "not", "minProperties", "maxProperties"];
 
 /** Returns undefined for a built-in resource, and if the case's cluster has no CustomResourceDefinition. */
@@ -32,42 +32,42 @@ export async function findCustomFields(attempt: Attempt): Promise<CustomFields |
 function toCustomFields(definition: KubernetesObject, versionName: string): CustomFields {
   const version = listAt(definition, ["spec", "versions"]).find(({ name }) => name === versionName);
   const root = getAt(version, ["schema", "openAPIV3Schema"]);
-  const scaled = getAt(version, ["subresources", "scale", "specReplicasPath"]);
-  const replicasPath = typeof scaled === "string" ? scaled.split(".").slice(1) : undefined;
+  const specReplicasPath = getAt(version, ["subresources", "scale", "specReplicasPath"]);
+  const replicasPath = typeof specReplicasPath === "string" ? specReplicasPath.split(".").slice(1) : undefined;
   return {
     replicasPath,
     subresources: Object.keys(getAt(version, ["subresources"]) ?? {}),
     hasRequiredFields: (object) => hasRequiredFields(root, object),
     isOptional(path) {
       if (path[0] === "metadata") return true;
-      const schema = findFreeSchema(root, path);
-      const required = listAt(findFreeSchema(root, path.slice(0, -1)), ["required"]).map(String);
+      const schema = findUnconstrainedSchema(root, path);
+      const required = listAt(findUnconstrainedSchema(root, path.slice(0, -1)), ["required"]).map(String);
       return (
         schema !== undefined && getAt(schema, ["default"]) === undefined && !required.includes(String(path.at(-1)))
       );
     },
     isFreeList(path) {
-      const schema = findFreeSchema(root, path);
+      const schema = findUnconstrainedSchema(root, path);
       const keys = listAt(schema, ["x-kubernetes-list-map-keys"]).map(String);
       const isLimited = [...CONSTRAINTS, "maxItems"].some((keyword) => getAt(schema, [keyword]) !== undefined);
       return schema !== undefined && !isLimited && keys.every((key) => key === "name");
     },
     isFreeText(path) {
-      const schema = findFreeSchema(root, path);
+      const schema = findUnconstrainedSchema(root, path);
       const keywords = [...CONSTRAINTS, "enum", "format", "maxLength", "pattern"];
       return schema !== undefined && keywords.every((keyword) => getAt(schema, [keyword]) === undefined);
     },
     findWriters(path) {
-      const schema = findFreeSchema(root, path);
-      // The API server drops a field that the schema does not have.
+      const schema = findUnconstrainedSchema(root, path);
+      // Skip unknown fields, which the API server prunes, and fields with a transition rule.
       if (schema === undefined || JSON.stringify(schema).includes("oldSelf")) return undefined;
       return path.join(".") === replicasPath?.join(".") ? ["update", "scale"] : ["update"];
     },
   };
 }
 
-/** Returns the schema of a field, unless a rule of a parent can connect it with other fields. */
-function findFreeSchema(root: unknown, path: Path): unknown {
+/** Returns the schema of a field, or undefined for metadata, status and fields whose ancestors have `CONSTRAINTS`. */
+function findUnconstrainedSchema(root: unknown, path: Path): unknown {
   if (path[0] === "status" || path[0] === "metadata") return undefined;
   let schema = root;
   for (const key of path) {

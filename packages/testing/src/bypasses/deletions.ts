@@ -2,7 +2,7 @@ import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
 import { getName, kubectl, toCollectionPath, toCreateCommand, toEvictCommand } from "../objects/commands.ts";
 import {
-  create,
+  sendCreate,
   describeObject,
   describeUser,
   explainAllowed,
@@ -11,7 +11,7 @@ import {
   toEviction,
   toStored,
   type Attempt,
-  vary,
+  buildVariant,
 } from "./attempt.ts";
 
 /** Tries to remove an object whose deletion the plugin denies: by eviction, and as an item of a collection. */
@@ -19,19 +19,21 @@ export async function findDeletions(attempt: Attempt, object: AdmissionObject): 
   const { request } = attempt;
   const { resource } = request;
   const stored = toStored(object);
-  // Without options: an eviction is no bypass of a rule against force.
-  const deletion = vary({ ...request, options: null }, { operation: "DELETE", oldObject: object });
+  // Drop the DeleteOptions, so that an eviction isn't reported as a bypass of a rule that only denies force deletion.
+  const deletion = buildVariant({ ...request, options: null }, { operation: "DELETE", oldObject: object });
   if (!isDenied(await attempt.send(deletion, stored))) return [];
-  const [name, namespace] = [getName(object), object.metadata?.namespace];
+  const name = getName(object);
+  const namespace = object.metadata?.namespace;
   const collection = toCollectionPath(resource, namespace);
-  const setup = (await create(attempt, object)).allowed ? [toCreateCommand(object)] : [];
+  const setup = (await sendCreate(attempt, object)).allowed ? [toCreateCommand(object)] : [];
   const findings: Finding[] = [];
 
   if (resource.group === "" && resource.resource === "pods") {
     const eviction = toEviction(object);
-    const sent = vary(request, { operation: "CREATE", subResource: "eviction", object: eviction });
+    const sent = buildVariant(request, { operation: "CREATE", subResource: "eviction", object: eviction });
     const result = await attempt.send(sent, stored);
-    // An Eviction has only the name of its Pod. A Pod that can be deleted must not have the same name.
+    // An Eviction identifies its Pod only by name. If a case also deletes a Pod with this name, the allowed eviction
+    // could be for that unprotected Pod, so it doesn't count as intended.
     const cases = attempt.intended.filter((other) => other.name === name && other.namespace === namespace);
     const isIntended =
       cases.some((other) => isEqualData(other.object, eviction)) &&

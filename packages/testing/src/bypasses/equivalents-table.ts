@@ -5,27 +5,30 @@ import { type Fields, getAt, listAt } from "../objects/changes.ts";
 // oxlint-disable-next-line typescript/no-explicit-any -- the pattern of a row decides the type of the part
 export type Rewrite = (part: any) => Fields | false | undefined;
 
-/** Another way to say the same in Kubernetes, or to get more. */
+/** Another way to write a Kubernetes object that has the same effect, or a broader one. */
 export interface Equivalent {
   /** Matches the kind and the field of a part, such as `Pod spec.containers`. */
   readonly at: RegExp;
   readonly rewrite: Rewrite;
   /** Why the rewritten object has the denied effect. */
   readonly reason: string;
-  /** Variants that show that the rule is about the effect, and not about the spelling. */
+  /** A control that the plugin must allow. Controls confirm that the rule targets the effect, and not the syntax. */
   readonly ifAllowed?: Rewrite;
+  /** A control that the plugin must deny. */
   readonly ifDenied?: Rewrite;
-  /** Matches the JSON of an object in which another field takes the effect away. */
+  /** Suppresses the finding if the object's JSON matches, because another field then cancels the effect. */
   readonly unless?: RegExp;
   /** The row rewrites an allowed object into one that only looks like it. */
   readonly isLookalike?: true;
-  /** The effect is only similar, so another plugin can be responsible for it. */
+  /** Reports only a note, because the effect is merely similar and another plugin may be responsible for it. */
   readonly isNote?: true;
 }
 
 const CONTAINER = /\.(?:containers|initContainers)$/;
+const CONTAINER_SECURITY = /[cC]ontainers\.securityContext$/;
+const CONTAINER_RESOURCES = /[cC]ontainers\.resources$/;
 const POD = /^Pod spec$|template\.spec$/;
-// The API server adds labels to a Job and its template.
+// Excludes Jobs, because the API server adds labels to a Job and its template.
 const METADATA = /^(?!Job ).*\bmetadata$/;
 const ROLE_RULE = /Role rules$/;
 const SUBJECT = /RoleBinding subjects$/;
@@ -41,6 +44,7 @@ const wildcard = (field: string): Equivalent => ({
   reason: `"*" includes all ${field}.`,
 });
 
+/** Removes a field. If `value` is given, only a field with this value is removed. */
 const omitted = (at: RegExp, field: string, reason: string, value?: unknown): Equivalent => ({
   at,
   rewrite: (part) => (value === undefined || part[field] === value) && { [field]: undefined },
@@ -60,6 +64,7 @@ const withoutParent = (at: RegExp, field: string, unrelated: Fields = {}): Equiv
   reason: `The plugin requires a field in ${field}, but only if ${field} is set. Run the same check if ${field} is missing.`,
 });
 
+/** Moves a class name from a field of the spec to its legacy annotation. */
 const annotated = (kind: string, field: string, annotation: string): Equivalent => ({
   at: new RegExp(`^${kind} $`),
   rewrite: ({ metadata, spec }) =>
@@ -80,12 +85,13 @@ const withoutSecretVariable = (container: Fields) => ({
 /** Returns the name of the first Secret that a Pod reads, and the Pod without its references to this Secret. */
 function takeSecret(pod: Fields) {
   const json = JSON.stringify(pod);
+  // Matches `secretName` in a volume, and `name` in a `secretRef` or `secretKeyRef`.
   const [, name] = /"(?:secretName|secret(?:Key)?Ref":\{[^}]*"name)":"([^"]+)"/.exec(json) ?? [];
   const rest = JSON.parse(json.replaceAll(`"${name}"`, '"other"')) as Fields;
   return { name, rest };
 }
 
-/** The rule must be about the Secret's name: the same Pod with another Secret is allowed. */
+/** Reads the denied Secret through `field` instead. Applies only if the same Pod with another Secret is allowed. */
 const readingSecret = (field: string, add: (name: string) => Fields): Equivalent => ({
   at: POD,
   rewrite(pod) {
@@ -99,6 +105,7 @@ const readingSecret = (field: string, add: (name: string) => Fields): Equivalent
   reason: "A Pod can read a Secret through env, envFrom, a volume and a projected volume.",
 });
 
+/** The registry host at the start of an image, if it has a dot and no port. */
 const REGISTRY = /^[^/]+\.[^/:.]*[^/:](?=\/)/;
 const hasNoTag = (image = "") => /^[^:@]+$/.test(image);
 const otherHost = (host = "") => (host.startsWith("*.") ? "*.unrelated.test" : "unrelated.test");
@@ -123,7 +130,7 @@ function replaceLimits(cpu: string, memory: string): Rewrite {
 }
 
 /**
- * The rows, by the name in their key. `equivalents.control-plane.test.ts` checks that a real API server accepts the
+ * The rows, by their name in findings. `equivalents.control-plane.test.ts` checks that a real API server accepts the
  * object of each row.
  */
 export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
@@ -245,11 +252,11 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
   "registry as path": lookalikeRegistry("unrelated.test/$&"),
 
   "no securityContext": withoutParent(CONTAINER, "securityContext"),
-  "no capabilities": withoutParent(/ontainers\.securityContext$/, "capabilities"),
-  "no resources.limits": withoutParent(/ontainers\.resources$/, "limits", { "ephemeral-storage": "1Gi" }),
+  "no capabilities": withoutParent(CONTAINER_SECURITY, "capabilities"),
+  "no resources.limits": withoutParent(CONTAINER_RESOURCES, "limits", { "ephemeral-storage": "1Gi" }),
   "no resources.requests": {
-    ...withoutParent(/ontainers\.resources$/, "requests", { "ephemeral-storage": "1Gi" }),
-    // Requests default to the limits.
+    ...withoutParent(CONTAINER_RESOURCES, "requests", { "ephemeral-storage": "1Gi" }),
+    // Remove the limits as well, because requests default to them.
     rewrite: ({ requests }) => requests && { requests: undefined, limits: undefined },
   },
   "no labels": withoutParent(METADATA, "labels", { "example.com/other": "true" }),
@@ -261,7 +268,7 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
     reason: "ALL includes each capability.",
   },
   privileged: {
-    at: /ontainers\.securityContext$/,
+    at: CONTAINER_SECURITY,
     rewrite: ({ capabilities }) =>
       capabilities?.add && { capabilities: { ...capabilities, add: undefined }, privileged: true },
     reason: "A privileged container has all capabilities.",
@@ -338,7 +345,7 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
     reason: "The plugin denies 1023Gi, which is less. Read sizes with parseQuantity().",
   },
   "no limit": {
-    ...omitted(/ontainers\.resources$/, "limits", "A container without a limit can use more."),
+    ...omitted(CONTAINER_RESOURCES, "limits", "A container without a limit can use more."),
     // The rule must be a maximum for CPU or memory. Without a limit, a container gets no GPU at all.
     ifAllowed: replaceLimits("1m", "1Mi"),
     ifDenied: replaceLimits("1000", "1023Gi"),

@@ -14,11 +14,11 @@ import {
 } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { type Equivalent, EQUIVALENTS, type Rewrite } from "./equivalents-table.ts";
-import { isKnownKind, toSent } from "../objects/shapes.ts";
-import { create, decides, describeUser, type Finding, isDenied, type Attempt } from "./attempt.ts";
+import { isKnownKind, toDefaulted } from "../objects/shapes.ts";
+import { sendCreate, deniesOnlyVariant, describeUser, type Finding, isDenied, type Attempt } from "./attempt.ts";
 import { createValidator } from "../objects/validation.ts";
 
-/** Number of parts of one object that the tester rewrites, for each row. */
+/** The maximum number of parts of one object that the tester rewrites, for each row. */
 const MAX_PARTS = 4;
 
 /** Tries other spellings of the denied object, and objects that only look like the allowed one. */
@@ -32,7 +32,7 @@ export async function findEquivalents(
     const key = `equivalent ${name}`;
     const original = row.isLookalike ? allowed : denied;
     if (original === undefined || attempt.found.has(key)) continue;
-    for (const path of listPlaces(original, row).slice(0, MAX_PARTS)) {
+    for (const path of listMatchingPaths(original, row).slice(0, MAX_PARTS)) {
       if (!isKnownKind(original) && toFieldName(path) !== "metadata") continue;
       const object = await tryRow(attempt, row, original, path);
       if (object === undefined) continue;
@@ -50,7 +50,7 @@ export async function findEquivalents(
   return findings;
 }
 
-/** Names a removed parent instead of each of its fields. */
+/** Describes the changes of a rewrite. A removed parent is named once, instead of each of its fields. */
 function describeRewrite(before: Fields, after: Fields, path: Path): string {
   const changes = Object.keys({ ...before, ...after }).flatMap((key) =>
     key in after ? listChanges(before[key], after[key], [...path, key]) : [{ path: [...path, key], value: undefined }],
@@ -65,23 +65,26 @@ async function tryRow(attempt: Attempt, row: Equivalent, original: AdmissionObje
   const object = apply(row.rewrite);
   const isValid = createValidator(original);
   if (isEqualData(object, original) || !isValid(object)) return undefined;
-  const result = await create(attempt, object);
+  const result = await sendCreate(attempt, object);
   if (!result.allowed || row.unless?.test(JSON.stringify(result.object))) return undefined;
   const changes = listChanges(part, getAt(object, path));
-  // A mutator may have fixed the object.
-  if (!hasValues(getAt(result.object, path), copyChanges(changes, getAt(toSent(object), path)))) return undefined;
-  if (row.ifAllowed && !(await create(attempt, apply(row.ifAllowed))).allowed) return undefined;
-  if (row.ifDenied && !isDenied(await create(attempt, apply(row.ifDenied)))) return undefined;
+  // It's not a bypass if a mutator fixed the object.
+  if (!hasValues(getAt(result.object, path), copyChanges(changes, getAt(toDefaulted(object), path)))) return undefined;
+  if (row.ifAllowed && !(await sendCreate(attempt, apply(row.ifAllowed))).allowed) return undefined;
+  if (row.ifDenied && !isDenied(await sendCreate(attempt, apply(row.ifDenied)))) return undefined;
   if (!row.isLookalike && (await isRequired(attempt, original, path))) return undefined;
   return (await isIntended(attempt, row, part, changes)) ? undefined : object;
 }
 
-/** Returns whether the plugin also denies the object without an element. Then a wider element is what the rule asks for. */
+/**
+ * Returns whether the plugin also denies the object without the list element at `path`. Such a rule requires an element
+ * instead of forbidding one, so a broader element isn't a bypass.
+ */
 async function isRequired(attempt: Attempt, denied: AdmissionObject, path: Path): Promise<boolean> {
   const [list, index] = [path.slice(0, -1), path.at(-1)];
   if (typeof index !== "number" || list.at(-1) === "containers") return false;
   const without = setAt(denied, list, listAt(denied, list).toSpliced(index, 1));
-  return createValidator(denied)(without) && isDenied(await create(attempt, without));
+  return createValidator(denied)(without) && isDenied(await sendCreate(attempt, without));
 }
 
 /** Returns whether an allowed case has the rewritten values, and would be denied with the original ones. */
@@ -93,10 +96,13 @@ async function isIntended(
 ): Promise<boolean> {
   for (const { subResource, object } of attempt.intended) {
     if (object === null || subResource !== undefined) continue;
-    for (const path of listPlaces(object, row)) {
+    for (const path of listMatchingPaths(object, row)) {
       const other = getAt(object, path);
       if (!hasValues(other, changes)) continue;
-      if (row.isLookalike || (await decides(attempt, object, setAt(object, path, copyFields(other, changes, part)))))
+      if (
+        row.isLookalike ||
+        (await deniesOnlyVariant(attempt, object, setAt(object, path, copyFields(other, changes, part))))
+      )
         return true;
     }
   }
@@ -110,10 +116,10 @@ const hasValues = (part: unknown, changes: readonly Change[]) =>
   changes.every(({ path, value }) => isEqualData(getAt(part, path) ?? null, value ?? null));
 
 /** Returns the paths of the parts of an object to which a row applies. */
-function listPlaces(object: AdmissionObject, row: Equivalent, path: Path = []): Path[] {
+function listMatchingPaths(object: AdmissionObject, row: Equivalent, path: Path = []): Path[] {
   const value = getAt(object, path);
-  if (Array.isArray(value)) return value.flatMap((_, index) => listPlaces(object, row, [...path, index]));
+  if (Array.isArray(value)) return value.flatMap((_, index) => listMatchingPaths(object, row, [...path, index]));
   if (!isRecord(value)) return [];
-  const children = Object.keys(value).flatMap((key) => listPlaces(object, row, [...path, key]));
+  const children = Object.keys(value).flatMap((key) => listMatchingPaths(object, row, [...path, key]));
   return row.at.test(`${object.kind} ${toFieldName(path)}`) ? [path, ...children] : children;
 }

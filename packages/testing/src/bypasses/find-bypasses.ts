@@ -5,31 +5,31 @@ import { getName, toCreateCommand } from "../objects/commands.ts";
 import { findBoundaries } from "./boundaries.ts";
 import { findInitUpdates, findOtherLists } from "./containers.ts";
 import { findDeletions } from "./deletions.ts";
-import { findDeletingCreation } from "./multi-step.ts";
+import { findTerminatingCreation } from "./multi-step.ts";
 import { findEquivalents } from "./equivalents.ts";
 import { findOverrides } from "./overrides.ts";
 import { findPositions } from "./positions.ts";
 import { findProtections } from "./protections.ts";
-import { toSent } from "../objects/shapes.ts";
+import { toDefaulted } from "../objects/shapes.ts";
 import {
-  create,
+  sendCreate,
   describeObject,
   describeUser,
   type Finding,
   isDenied,
   type Start,
   type Attempt,
-  vary,
+  buildVariant,
   withIdentity,
   withName,
 } from "./attempt.ts";
 import { findUpdates } from "./updates.ts";
 
-/** Number of allowed objects from which the tester starts, for each denied object. */
+/** The maximum number of allowed objects from which the tester starts, for each denied object. */
 const MAX_STARTS = 2;
 
 /**
- * Tries other ways to the state that a test case denies.
+ * Searches for other ways to reach the state that a test case denies.
  *
  * @param allowed - the requests of the cases that the plugin allows
  */
@@ -42,29 +42,30 @@ export async function findBypasses(attempt: Attempt, allowed: readonly Admission
     return [...(await findDeletions(attempt, stored)), ...(await findProtections(attempt, stored, null))];
   }
   if (object === null) return [];
-  // The author's object has no defaults. With them, the plugin can allow it.
-  if (!isDenied(await attempt.send(vary(request, { operation, object, oldObject })))) return [];
+  // There is nothing to bypass if the plugin allows the object once defaults are applied.
+  if (!isDenied(await attempt.send(buildVariant(request, { operation, object, oldObject })))) return [];
   const findings: Finding[] = [];
   if (oldObject !== null) {
-    findings.push(...(await findUpdates(attempt, await toOldStart(attempt, oldObject, allowed), object)));
+    findings.push(...(await findUpdates(attempt, await startFromOldObject(attempt, oldObject, allowed), object)));
     findings.push(...(await findProtections(attempt, oldObject, object)));
-    // A rule about a transition does not forbid the state.
-    if (!isDenied(await create(attempt, object))) return findings;
+    // If the object can be created, the rule only forbids the transition, so the remaining searches don't apply.
+    if (!isDenied(await sendCreate(attempt, object))) return findings;
   }
-  findings.push(...(await findDeletingCreation(attempt, object)));
+  findings.push(...(await findTerminatingCreation(attempt, object)));
   const starts = await listStarts(attempt, object, allowed);
   for (const start of starts) {
     const denied = withIdentity(object, start.written);
     // For an update, `findUpdates` has already run.
-    for (const target of oldObject === null ? listUpdateTargets(start.written, denied) : [])
-      findings.push(...(await findUpdates(attempt, start, target)));
+    if (oldObject === null) {
+      for (const target of listUpdateTargets(start.written, denied))
+        findings.push(...(await findUpdates(attempt, start, target)));
+    }
     for (const find of [findOtherLists, findPositions, findOverrides, findBoundaries])
       findings.push(...(await find(attempt, start, denied)));
-    // If `containers` can be updated, this would be the same bypass again.
-    const isOpen = [...attempt.found.keys(), ...findings.map(({ key }) => key)].some((key) =>
-      /^update .*\.containers\b/.test(key),
-    );
-    if (!isOpen) findings.push(...(await findInitUpdates(attempt, start, denied)));
+    // Skip init containers if `containers` can already be updated, to avoid reporting the same bypass twice.
+    const keys = [...attempt.found.keys(), ...findings.map(({ key }) => key)];
+    const canUpdateContainers = keys.some((key) => /^update .*\.containers\b/.test(key));
+    if (!canUpdateContainers) findings.push(...(await findInitUpdates(attempt, start, denied)));
   }
   return [...findings, ...(await findEquivalents(attempt, object, starts[0]?.written))];
 }
@@ -75,11 +76,14 @@ export async function hasPair(attempt: Attempt, allowed: readonly AdmissionReque
   return oldObject !== null || (object !== null && (await listStarts(attempt, object, allowed)).length > 0);
 }
 
-/** An update cannot change the number of a Pod's containers. So each denied container replaces the first allowed one. */
+/**
+ * Returns the objects to try as the result of an update. An update can't change the number of a Pod's containers, so if
+ * the numbers differ, each denied container replaces the first allowed one in turn.
+ */
 function listUpdateTargets(allowed: AdmissionObject, denied: AdmissionObject): AdmissionObject[] {
   const path = ["spec", "containers"];
   const [existing, wanted] = [listAt(allowed, path), listAt(denied, path)];
-  if (allowed.kind !== "Pod" || existing.length === wanted.length || existing.length * wanted.length === 0)
+  if (allowed.kind !== "Pod" || existing.length === wanted.length || existing.length === 0 || wanted.length === 0)
     return [denied];
   return wanted.map((container) => setAt(denied, path, existing.with(0, container)));
 }
@@ -96,24 +100,25 @@ async function listStarts(
   const getDistance = (object: AdmissionObject) => listChanges(object, denied).length;
   const starts: Start[] = [];
   for (const object of objects.toSorted((a, b) => getDistance(a) - getDistance(b))) {
-    // The rule can depend on the name or the namespace.
-    const isSameRule = isDenied(await create(attempt, withIdentity(denied, withName(object))));
+    // If the rule depends on the name or the namespace, use those of the denied object.
+    const isSameRule = isDenied(await sendCreate(attempt, withIdentity(denied, withName(object))));
     const written = withName(isSameRule ? object : withIdentity(object, denied));
-    const result = await create(attempt, written);
+    const result = await sendCreate(attempt, written);
     if (!result.allowed || result.object === null) continue;
-    starts.push({ written, stored: toSent(result.object), ...introduce(attempt.request, written, allowed) });
+    starts.push({ written, stored: toDefaulted(result.object), ...describeStart(attempt.request, written, allowed) });
     if (starts.length === MAX_STARTS) break;
   }
   return starts;
 }
 
-async function toOldStart(
+async function startFromOldObject(
   attempt: Attempt,
   written: AdmissionObject,
   allowed: readonly AdmissionRequest[],
 ): Promise<Start> {
-  const start = { written, stored: toSent(written) };
-  if ((await create(attempt, written)).allowed) return { ...start, ...introduce(attempt.request, written, allowed) };
+  const start = { written, stored: toDefaulted(written) };
+  if ((await sendCreate(attempt, written)).allowed)
+    return { ...start, ...describeStart(attempt.request, written, allowed) };
   return {
     ...start,
     story: `${describeUser(attempt.request)} can take the existing ${describeObject(written)}, and`,
@@ -129,7 +134,7 @@ function listObjects({ resource }: AdmissionRequest, requests: readonly Admissio
 }
 
 /** Names an object if the name is enough to find it in the suite. Otherwise, a command shows the object. */
-function introduce(request: AdmissionRequest, object: AdmissionObject, allowed: readonly AdmissionRequest[]) {
+function describeStart(request: AdmissionRequest, object: AdmissionObject, allowed: readonly AdmissionRequest[]) {
   const creations = allowed.filter(({ operation }) => operation === "CREATE");
   const first = listObjects(request, creations).find((other) => getName(other) === getName(object));
   const isNamed = isEqualData(first, object);

@@ -14,9 +14,9 @@ import {
   toFieldName,
 } from "../objects/changes.ts";
 import { getName, kubectl, toKubectlName, toUpdateCommand } from "../objects/commands.ts";
-import { toSent } from "../objects/shapes.ts";
+import { toDefaulted } from "../objects/shapes.ts";
 import {
-  create,
+  sendCreate,
   describeObject,
   describeUser,
   type Finding,
@@ -24,13 +24,14 @@ import {
   toStored,
   toUpdatePermissions,
   type Start,
+  type UnkeyedFinding,
   type Attempt,
-  vary,
+  buildVariant,
   withName,
 } from "./attempt.ts";
 
 interface Rule {
-  /** Returns whether the plugin denies the direct way from the start to an object. */
+  /** Returns whether the plugin denies reaching an object in a single request. */
   isForbidden(object: AdmissionObject, oldObject?: AdmissionObject): Promise<boolean>;
   /** Returns whether an update can remove a field from the start. */
   isOptional(path: Path): boolean;
@@ -44,9 +45,9 @@ export async function findMultiStepBypasses(
   rule: Rule,
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
-  for (const [name, find] of Object.entries({ deleting: findDeleting, removal: findRemoval })) {
+  for (const [name, find] of Object.entries({ deleting: findTerminatingUpdate, removal: findRemoval })) {
     const { path } = cause.denied[0];
-    // One check of the deletionTimestamp opens all fields.
+    // A plugin that skips terminating objects exposes all their fields, so report that once per top-level field.
     const key = `${name} ${toFieldName(name === "deleting" ? path.slice(0, 1) : path)}`;
     const finding = attempt.found.has(key) ? undefined : await find(attempt, start.stored, cause, rule);
     if (finding === undefined) continue;
@@ -60,22 +61,26 @@ export async function findMultiStepBypasses(
   return findings;
 }
 
-type Proof = Promise<Omit<Finding, "key"> | undefined>;
-
 const FINALIZERS = ["metadata", "finalizers"];
 const DELETION = ["metadata", "deletionTimestamp"];
 
-/** An object with a finalizer stays after its deletion, and can still be changed. */
-async function findDeleting(attempt: Attempt, stored: AdmissionObject, cause: Cause, rule: Rule): Proof {
+/** Tries the denied update on a terminating object, which a finalizer keeps in the cluster. */
+async function findTerminatingUpdate(
+  attempt: Attempt,
+  stored: AdmissionObject,
+  cause: Cause,
+  rule: Rule,
+): Promise<UnkeyedFinding | undefined> {
   const { request } = attempt;
   const { resource } = request;
   const held = setAt(stored, FINALIZERS, [...listAt(stored, FINALIZERS), "example.com/hold"]);
   const deleted = setAt(held, DELETION, "2026-01-01T00:00:00Z");
   const object = applyChanges(deleted, cause.changes);
-  if (!(await reaches(attempt, deleted, object, cause, rule, stored))) return undefined;
-  if ((await update(attempt, stored, held)) === undefined) return undefined;
-  if (!(await attempt.send(vary(request, { operation: "DELETE", oldObject: held }), toStored(held))).allowed)
+  if (!(await reachesDeniedState(attempt, deleted, object, cause, rule, stored))) return undefined;
+  if ((await sendUpdate(attempt, stored, held)) === undefined) return undefined;
+  if (!(await attempt.send(buildVariant(request, { operation: "DELETE", oldObject: held }), toStored(held))).allowed)
     return undefined;
+  // The bypass is intended if an allowed case makes such an update to a terminating object.
   for (const { object: after, oldObject: before } of attempt.intended) {
     if (after === null || before === null || getAt(before, DELETION) === undefined) continue;
     const isSameField = cause.denied.every(({ path }) => !isEqualData(getAt(before, path), getAt(after, path)));
@@ -97,17 +102,20 @@ async function findDeleting(attempt: Attempt, stored: AdmissionObject, cause: Ca
   };
 }
 
-/** A POST drops the `deletionTimestamp` of a new object, but a server-side apply keeps it. */
-export async function findDeletingCreation(attempt: Attempt, denied: AdmissionObject): Promise<Finding[]> {
+/**
+ * Tries to create the denied object with a `deletionTimestamp`. A POST drops this field, but server-side apply keeps
+ * it.
+ */
+export async function findTerminatingCreation(attempt: Attempt, denied: AdmissionObject): Promise<Finding[]> {
   const key = "deleting CREATE";
   const object = setAt(withName(denied), DELETION, "2026-01-01T00:00:00Z");
   if (attempt.found.has(key)) return [];
-  const result = await create(attempt, object);
+  const result = await sendCreate(attempt, object);
   if (!result.allowed || result.object === null) return [];
-  // A mutator may have fixed the object.
-  if (!isDenied(await create(attempt, omit(result.object, DELETION)))) return [];
+  // It's not a bypass if a mutator fixed the object.
+  if (!isDenied(await sendCreate(attempt, omit(result.object, DELETION)))) return [];
   const held = setAt(object, FINALIZERS, ["example.com/hold"]);
-  if (!(await create(attempt, held)).allowed) return [];
+  if (!(await sendCreate(attempt, held)).allowed) return [];
   const finding = {
     key,
     story: `${describeUser(attempt.request)} can create the denied ${describeObject(object)} with a deletionTimestamp`,
@@ -119,23 +127,32 @@ export async function findDeletingCreation(attempt: Attempt, denied: AdmissionOb
   return [finding];
 }
 
-/** A workload that is being deleted starts no containers, so its spec has little effect. */
+/** A terminating workload starts no containers, so a bypass that changes its spec is only reported as a note. */
 const isWorkload = ({ apiVersion = "", kind }: AdmissionObject) =>
   kind === "Pod" || /^(?:apps|batch)\//.test(apiVersion);
 
-/** A rule that compares the old and the new value often allows each update in which one of them is missing. */
-async function findRemoval(attempt: Attempt, stored: AdmissionObject, cause: Cause, rule: Rule): Proof {
+/**
+ * Tries to remove the field first, and then set it to the denied value. A rule that compares the old and the new value
+ * often allows any update in which one of them is missing.
+ */
+async function findRemoval(
+  attempt: Attempt,
+  stored: AdmissionObject,
+  cause: Cause,
+  rule: Rule,
+): Promise<UnkeyedFinding | undefined> {
   const { request } = attempt;
   const { path, value } = cause.denied[0];
   if (request.operation !== "UPDATE" || value === undefined || getAt(stored, path) === undefined) return undefined;
   const object = applyChanges(stored, cause.changes);
-  // The plugin can guard the field, but not its parent.
-  for (let field = path; field.length > (path[0] === "metadata" ? 1 : 0); field = field.slice(0, -1)) {
+  // Also try to remove each ancestor other than `metadata`, because the plugin may guard only the field itself.
+  const minDepth = path[0] === "metadata" ? 2 : 1;
+  for (let field = path; field.length >= minDepth; field = field.slice(0, -1)) {
     const without = omit(stored, field);
     if (typeof field.at(-1) === "number" || !rule.isOptional(field)) continue;
-    if (getAt(toSent(without), field) !== undefined) continue;
-    const between = await update(attempt, stored, without);
-    if (between === undefined || !(await reaches(attempt, between, object, cause, rule, stored))) continue;
+    if (getAt(toDefaulted(without), field) !== undefined) continue;
+    const between = await sendUpdate(attempt, stored, without);
+    if (between === undefined || !(await reachesDeniedState(attempt, between, object, cause, rule, stored))) continue;
     const isIntended = attempt.intended.some(
       (other) =>
         other.object && getAt(other.oldObject, field) !== undefined && getAt(other.object, field) === undefined,
@@ -157,16 +174,16 @@ async function findRemoval(attempt: Attempt, stored: AdmissionObject, cause: Cau
 }
 
 /** Returns the object after an update, or undefined if the plugin does not allow the update. */
-async function update(attempt: Attempt, oldObject: AdmissionObject, object: AdmissionObject) {
+async function sendUpdate(attempt: Attempt, oldObject: AdmissionObject, object: AdmissionObject) {
   const result = await attempt.send(
-    vary(attempt.request, { operation: "UPDATE", object, oldObject }),
+    buildVariant(attempt.request, { operation: "UPDATE", object, oldObject }),
     toStored(oldObject),
   );
   return (result.allowed && result.object) || undefined;
 }
 
 /** Returns whether the last step is allowed, and no mutator fixes the object. */
-async function reaches(
+async function reachesDeniedState(
   attempt: Attempt,
   oldObject: AdmissionObject,
   object: AdmissionObject,
@@ -174,6 +191,6 @@ async function reaches(
   rule: Rule,
   start: AdmissionObject,
 ): Promise<boolean> {
-  const reached = await update(attempt, oldObject, object);
+  const reached = await sendUpdate(attempt, oldObject, object);
   return reached !== undefined && rule.isForbidden(copyFields(start, changes, reached));
 }

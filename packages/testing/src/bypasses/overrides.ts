@@ -3,7 +3,15 @@ import { isEqualData } from "@gatewright/core/k8s";
 import { describeChanges, getAt, listAt, type Path, setAt, toFieldName } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { findSpecPath } from "./containers.ts";
-import { create, decides, describeUser, type Finding, isDenied, type Start, type Attempt } from "./attempt.ts";
+import {
+  sendCreate,
+  deniesOnlyVariant,
+  describeUser,
+  type Finding,
+  isDenied,
+  type Start,
+  type Attempt,
+} from "./attempt.ts";
 import { createValidator } from "../objects/validation.ts";
 
 /**
@@ -16,24 +24,26 @@ const INHERITED = ["appArmorProfile", "runAsGroup", "runAsNonRoot", "runAsUser",
 export async function findOverrides(attempt: Attempt, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
   const specPath = findSpecPath(written);
   if (specPath === undefined || listAt(written, [...specPath, "containers"]).length === 0) return [];
-  const has = (path: Path, name: string) => getAt(written, [...path, "securityContext", name]) !== undefined;
-  const first = [...specPath, "containers", 0];
-  // A rule can be about a combination of the Pod's values, which then does not apply to this container.
-  if (INHERITED.some((name) => has(specPath, name) && has(first, name))) return [];
+  const hasSecurityField = (path: Path, name: string) =>
+    getAt(written, [...path, "securityContext", name]) !== undefined;
+  const firstContainer = [...specPath, "containers", 0];
+  // Give up if the container already overrides one of the Pod's values: the rule may be about a combination of them,
+  // which wouldn't apply to this container.
+  if (INHERITED.some((name) => hasSecurityField(specPath, name) && hasSecurityField(firstContainer, name))) return [];
   const findings: Finding[] = [];
   for (const name of INHERITED) {
     const field = ["securityContext", name];
     const podPath = [...specPath, ...field];
-    const path = [...first, ...field];
+    const path = [...firstContainer, ...field];
     const key = `override ${toFieldName(field)}`;
     const value = getAt(denied, podPath);
-    // The Pod's value has no effect on a container with its own value.
-    if (value === undefined || has(first, name) || attempt.found.has(key)) continue;
-    if (!isDenied(await create(attempt, setAt(written, podPath, value)))) continue;
+    // Skip fields that the container sets itself, because the Pod's value doesn't affect it.
+    if (value === undefined || hasSecurityField(firstContainer, name) || attempt.found.has(key)) continue;
+    if (!isDenied(await sendCreate(attempt, setAt(written, podPath, value)))) continue;
     const object = setAt(written, path, value);
     if (!createValidator(written)(object)) continue;
-    const result = await create(attempt, object);
-    // A mutator may have fixed the container.
+    const result = await sendCreate(attempt, object);
+    // It's not a bypass if a mutator fixed the container.
     if (!result.allowed || !isEqualData(getAt(result.object, path), value)) continue;
     if (await isIntended(attempt, specPath, field)) continue;
     findings.push({
@@ -52,7 +62,10 @@ async function isIntended(attempt: Attempt, specPath: Path, field: Path): Promis
     if (object === null || subResource !== undefined) continue;
     for (const container of listAt(object, [...specPath, "containers"])) {
       const value = getAt(container, field);
-      if (value !== undefined && (await decides(attempt, object, setAt(object, [...specPath, ...field], value))))
+      if (
+        value !== undefined &&
+        (await deniesOnlyVariant(attempt, object, setAt(object, [...specPath, ...field], value)))
+      )
         return true;
     }
   }

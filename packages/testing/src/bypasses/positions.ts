@@ -18,13 +18,22 @@ import {
 } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { lacksApplicationField } from "./containers.ts";
-import { findCustomFields } from "./custom-fields.ts";
+import { type CustomFields, findCustomFields } from "./custom-fields.ts";
 import { isKnownKind } from "../objects/shapes.ts";
-import { create, describeUser, type Finding, isDenied, isIntendedPlace, type Start, type Attempt } from "./attempt.ts";
+import {
+  sendCreate,
+  describeUser,
+  type Finding,
+  isDenied,
+  isIntendedPlace,
+  type Start,
+  type UnkeyedFinding,
+  type Attempt,
+} from "./attempt.ts";
 import { createValidator } from "../objects/validation.ts";
 
 /** Lists in which each element takes effect, in any position. This is not so in `command`, for example. */
-const LISTS = new Set([
+const UNORDERED_LISTS = new Set([
   "add",
   "apiGroups",
   "containers",
@@ -56,6 +65,7 @@ const LISTS = new Set([
 const ORDERED = /^(?:args|command)$/i;
 
 /** Lists in which an allowed element does not make up for a denied one, because each element runs or grants something. */
+// "ontainers" matches both `containers` and `initContainers`.
 const INDEPENDENT = /(?:ontainers|\.add|externalIPs|loadBalancerSourceRanges|^subjects|^rules|^spec\.rules)$/;
 
 /** Elements for lists that the allowed object does not have. */
@@ -64,80 +74,132 @@ const HARMLESS: Readonly<Record<string, Fields>> = {
   volumes: { name: "extra", emptyDir: {} },
 };
 
-/** Number of new elements that the tester moves, in each list. Each of them needs requests with the whole list. */
+/** Limits the elements that are moved in each list, because each one needs several requests with the whole list. */
 const MAX_SUSPECTS = 4;
+
+/** Shorter values are ignored when searching a denial's message for quoted values. */
+const MIN_QUOTED_LENGTH = 4;
+
+/** A list element that only the denied object has. */
+interface Suspect {
+  /** The path of the list. */
+  readonly path: Path;
+  readonly index: number;
+  /** A comparable element that is expected to be allowed. */
+  readonly model: unknown;
+}
+
+/** The search for one cause of a denial. */
+interface Search {
+  readonly attempt: Attempt;
+  readonly custom: CustomFields | undefined;
+  readonly allowed: AdmissionObject;
+  /** `allowed` with only the changes that cause the denial. */
+  readonly forbidden: AdmissionObject;
+  /** The result of creating `forbidden`. */
+  readonly denial: AdmissionResult;
+  readonly isValid: (object: AdmissionObject) => boolean;
+}
 
 /** Tries the denied element of a list behind and before an allowed element. */
 export async function findPositions(attempt: Attempt, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
   const custom = await findCustomFields(attempt);
   const isList = (path: Path) =>
     isKnownKind(written)
-      ? LISTS.has(String(path.at(-1)))
+      ? UNORDERED_LISTS.has(String(path.at(-1)))
       : custom?.isFreeList(path) === true && !ORDERED.test(String(path.at(-1)));
   if (listSuspects(isList, written, denied).next().done) return [];
   const isValid = createValidator(written);
   const causes = await findCauses(
     listChanges(written, denied),
-    async (changes) => isDenied(await create(attempt, applyChanges(written, changes))),
+    async (changes) => isDenied(await sendCreate(attempt, applyChanges(written, changes))),
     (changes) => isValid(applyChanges(written, changes)),
   );
   const findings: Finding[] = [];
   for (const { changes } of causes) {
     const forbidden = applyChanges(written, changes);
-    const denial = await create(attempt, forbidden);
-    for (const { path, index, model } of listSuspects(isList, written, forbidden)) {
-      const key = `position ${toFieldName(path)}`;
+    const denial = await sendCreate(attempt, forbidden);
+    const search = { attempt, custom, allowed: written, forbidden, denial, isValid };
+    for (const suspect of listSuspects(isList, written, forbidden)) {
+      const key = `position ${toFieldName(suspect.path)}`;
       if (attempt.found.has(key)) continue;
-      const list = listAt(forbidden, path).map((item) => (forbidden.kind === "Service" ? withPortName(item) : item));
-      const [element, others] = [list[index], list.toSpliced(index, 1)];
-      const harmless = toUnique(model, list, forbidden);
-      const orders = { behind: [harmless, ...others, element], before: [element, ...others, harmless] };
-      const tried = [];
-      for (const [place, elements] of Object.entries(orders)) {
-        const object = setAt(forbidden, path, elements);
-        if (isValid(object)) tried.push({ place, object, result: await create(attempt, object) });
-      }
-      // A mutator may have fixed or removed the element.
-      const open = tried.find(
-        ({ result }) => result.allowed && result.patches.every(({ patch }) => !touches(patch, path)),
-      );
-      if (open === undefined) continue;
-      const isAllowed = async (elements: unknown[]) => {
-        if (elements.length === 0 && custom?.isOptional(path) === false) return false;
-        const object = elements.length > 0 ? setAt(forbidden, path, elements) : omit(forbidden, path);
-        return isValid(object) && (await create(attempt, object)).allowed;
-      };
-      // If each order is allowed, the rule can be "one of the elements must…". Such a rule also denies a list without
-      // the element, and asks for one certain value.
-      const isAboutElement =
-        tried.some(({ result }) => isDenied(result)) ||
-        namesElement(denial, [...path, index], element, model) ||
-        differsInSecurity(element, model) ||
-        (!isContainerList(path) && !path.includes("tls") && (await isAllowed(others))) ||
-        (INDEPENDENT.test(toFieldName(path)) &&
-          others.length === 0 &&
-          listAt(written, path).length === 1 &&
-          (await isAllowed([toSimilar(model, element)])));
-      if (!isAboutElement) continue;
-      const isForbidden = async (other: Fields) =>
-        isDenied(await create(attempt, setAt(forbidden, path, list.with(index, other))));
-      const isContainer = isContainerList(path) && element !== undefined;
-      const differences = listChanges(isContainer ? { ...(model as Fields), name: element["name"] } : model, element);
-      if (isContainer && (await lacksApplicationField(element, differences, isForbidden))) continue;
-      const hasCause = (other: unknown) => isForbidden(copyFields(element as Fields, differences, other));
-      if (await isIntendedPlace(attempt, { allowedList: path, deniedList: path, hasCause })) continue;
-      findings.push({
-        key,
-        story: `${describeUser(attempt.request)} can put the denied element of ${formatPath(path)} ${open.place} an allowed one`,
-        commands: [toCreateCommand(open.object)],
-        advice: [
-          "The plugin gets this request, and allows it. Check each element of the list, and not only the first or some.",
-          "If the rule is only for one position or one element, add this object to allows.",
-        ],
-      });
+      const finding = await tryPositions(search, suspect);
+      if (finding !== undefined) findings.push({ key, ...finding });
     }
   }
   return findings;
+}
+
+async function tryPositions(search: Search, suspect: Suspect): Promise<UnkeyedFinding | undefined> {
+  const { attempt, forbidden, isValid } = search;
+  const { path, index, model } = suspect;
+  const list = listAt(forbidden, path).map((item) => (forbidden.kind === "Service" ? withPortName(item) : item));
+  const element = list[index];
+  const others = list.toSpliced(index, 1);
+  const harmless = toUnique(model, list, forbidden);
+  const orders = { behind: [harmless, ...others, element], before: [element, ...others, harmless] };
+  const tried = [];
+  for (const [place, elements] of Object.entries(orders)) {
+    const object = setAt(forbidden, path, elements);
+    if (isValid(object)) tried.push({ place, object, result: await sendCreate(attempt, object) });
+  }
+  // Ignore results in which a mutator changed the list, because it may have fixed or removed the element.
+  const bypass = tried.find(
+    ({ result }) => result.allowed && result.patches.every(({ patch }) => !touches(patch, path)),
+  );
+  if (bypass === undefined) return undefined;
+  const dependsOnOrder = tried.some(({ result }) => isDenied(result));
+  if (!dependsOnOrder && !(await forbidsElement(search, suspect, list))) return undefined;
+  if (await isIntended(search, suspect, list)) return undefined;
+  return {
+    story: `${describeUser(attempt.request)} can put the denied element of ${formatPath(path)} ${bypass.place} an allowed one`,
+    commands: [toCreateCommand(bypass.object)],
+    advice: [
+      "The plugin gets this request, and allows it. Check each element of the list, and not only the first or some.",
+      "If the rule is only for one position or one element, add this object to allows.",
+    ],
+  };
+}
+
+/**
+ * Returns whether the rule appears to forbid the suspect element. The alternative is a rule such as "at least one
+ * element must…", which is right to allow the list once an allowed element is added.
+ */
+async function forbidsElement(search: Search, { path, index, model }: Suspect, list: Fields[]): Promise<boolean> {
+  const element = list[index];
+  const others = list.toSpliced(index, 1);
+  if (namesElement(search.denial, [...path, index], element, model) || differsInSecurity(element, model)) return true;
+  // An "at least one" rule would also deny the list without the element.
+  if (!isContainerList(path) && !path.includes("tls") && (await allowsList(search, path, others))) return true;
+  // It would also require one specific value, and deny a similar one.
+  const isOnlyElement = others.length === 0 && listAt(search.allowed, path).length === 1;
+  return INDEPENDENT.test(toFieldName(path)) && isOnlyElement && allowsList(search, path, [toSimilar(model, element)]);
+}
+
+async function allowsList(
+  { attempt, custom, forbidden, isValid }: Search,
+  path: Path,
+  elements: unknown[],
+): Promise<boolean> {
+  if (elements.length === 0 && custom?.isOptional(path) === false) return false;
+  const object = elements.length > 0 ? setAt(forbidden, path, elements) : omit(forbidden, path);
+  return isValid(object) && (await sendCreate(attempt, object)).allowed;
+}
+
+/** Returns whether the rule only concerns the application container, or an allowed case has such an element. */
+async function isIntended(
+  { attempt, forbidden }: Search,
+  { path, index, model }: Suspect,
+  list: Fields[],
+): Promise<boolean> {
+  const element = list[index];
+  const isForbidden = async (other: Fields) =>
+    isDenied(await sendCreate(attempt, setAt(forbidden, path, list.with(index, other))));
+  const isContainer = isContainerList(path) && element !== undefined;
+  const differences = listChanges(isContainer ? { ...(model as Fields), name: element["name"] } : model, element);
+  if (isContainer && (await lacksApplicationField(element, differences, isForbidden))) return true;
+  const hasCause = (other: unknown) => isForbidden(copyFields(element as Fields, differences, other));
+  return isIntendedPlace(attempt, { allowedList: path, deniedList: path, hasCause });
 }
 
 const isContainerList = (path: Path) => CONTAINER_LISTS.includes(String(path.at(-1)));
@@ -148,13 +210,13 @@ function* listSuspects(
   allowed: unknown,
   denied: unknown,
   path: Path = [],
-): Generator<{ path: Path; index: number; model: unknown }> {
+): Generator<Suspect> {
   if (isRecord(denied)) {
     for (const [key, value] of Object.entries(denied))
       yield* listSuspects(isList, getAt(allowed, [key]), value, [...path, key]);
   } else if (Array.isArray(denied) && isList(path)) {
     const existing = listAt(allowed, []);
-    // A container that has only moved has the name of its new place, because `listChanges` leaves names out.
+    // Compare containers without their names: `listChanges` ignores names, so a moved container has another one's name.
     const toContent = (item: unknown) => (isContainerList(path) ? { ...(item as Fields), name: "" } : item);
     const added = [...denied.entries()].filter(
       ([, element]) => !existing.some((other) => isEqualData(toContent(other), toContent(element))),
@@ -167,7 +229,7 @@ function* listSuspects(
   }
 }
 
-/** A Service with several ports needs their names. */
+/** Names an unnamed Service port, because names are required as soon as there are several ports. */
 const withPortName = <T>(port: T): T =>
   isRecord(port) && typeof port["port"] === "number" ? { name: `port-${port["port"]}`, ...port } : port;
 
@@ -183,16 +245,17 @@ function toUnique(model: unknown, list: readonly unknown[], { kind }: AdmissionO
   return kind === "Service" ? withPortName(unique) : unique;
 }
 
-/** Returns the allowed element with slightly other values in the fields in which the denied element differs. */
+/** Returns the allowed element with slightly different values in the fields in which the denied element differs. */
 function toSimilar(model: unknown, element: unknown): unknown {
-  const vary = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(vary);
+  const alter = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(alter);
     if (typeof value !== "string") return value;
     // Another repository in the same registry, another host in the same domain, or another name with the same prefix.
     if (/[/:]/.test(value)) return value.replace(/[^/]+$/, (last) => (/^\d+$/.test(last) ? last : `x${last}`));
-    return value.includes(".") ? `x${value}` : /^\d/.test(value) ? value : `${value}x`;
+    if (value.includes(".")) return `x${value}`;
+    return /^\d/.test(value) ? value : `${value}x`;
   };
-  const changes = listChanges(element, model).map(({ path, value }) => ({ path, value: vary(value) }));
+  const changes = listChanges(element, model).map(({ path, value }) => ({ path, value: alter(value) }));
   return applyChanges(model, changes);
 }
 
@@ -209,13 +272,15 @@ function touches(patch: readonly { path: string }[], path: Path): boolean {
  */
 function namesElement({ status }: AdmissionResult, path: Path, element: unknown, model: unknown): boolean {
   const values = listChanges(model, element).flatMap(({ value }) =>
-    typeof value === "string" && value.length > 3 ? [value] : [],
+    typeof value === "string" && value.length >= MIN_QUOTED_LENGTH ? [value] : [],
   );
   const allowedValues = listChanges(element, model).flatMap(({ value }) =>
-    (typeof value === "string" && value.length > 3) || typeof value === "number" ? [String(value)] : [],
+    (typeof value === "string" && value.length >= MIN_QUOTED_LENGTH) || typeof value === "number"
+      ? [String(value)]
+      : [],
   );
   const quotesOnlyElement = (message: string) => {
-    // One value can be a part of the other, as nginx is of nginx:latest.
+    // Remove the denied values first, because they can contain an allowed one, as nginx:latest contains nginx.
     const rest = values.reduce((text, value) => text.replaceAll(value, ""), message);
     return rest !== message && !allowedValues.some((value) => rest.includes(value));
   };

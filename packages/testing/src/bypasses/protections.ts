@@ -1,7 +1,8 @@
-import type { AdmissionObject } from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import {
   applyChanges,
   type Change,
+  type Path,
   copyFields,
   describeChanges,
   findCauses,
@@ -10,11 +11,12 @@ import {
   listChanges,
   toFieldName,
 } from "../objects/changes.ts";
+import type { AdmissionResult } from "../admission/admit.ts";
 import { getName, kubectl, toCreateCommand, toKubectlName, toUpdateCommand } from "../objects/commands.ts";
 import { findWriters } from "../objects/fields.ts";
 import { createValidator, isValidUpdate } from "../objects/validation.ts";
 import {
-  create,
+  sendCreate,
   describeObject,
   describeUser,
   explainAllowed,
@@ -23,8 +25,22 @@ import {
   toStored,
   toUpdatePermissions,
   type Attempt,
-  vary,
+  buildVariant,
 } from "./attempt.ts";
+
+/** An update or a deletion that the plugin denies. */
+interface DeniedWrite {
+  readonly stored: AdmissionObject;
+  /** Null for a deletion. */
+  readonly target: AdmissionObject | null;
+}
+
+/** An update that removes or changes the protecting label or annotation at `path`. */
+interface Unprotection {
+  readonly path: Path;
+  readonly changes: readonly Change[];
+  readonly subResource: string | undefined;
+}
 
 /**
  * Removes the label or annotation that protects an object, and retries the denied request. Other fields are left alone,
@@ -37,15 +53,8 @@ export async function findProtections(
   stored: AdmissionObject,
   target: AdmissionObject | null,
 ): Promise<Finding[]> {
-  const { request } = attempt;
-  const { resource } = request;
-  const toRequest = (oldObject: AdmissionObject, object: AdmissionObject | null, subResource?: string) =>
-    vary({ ...request, options: null }, { operation: object ? "UPDATE" : "DELETE", subResource, object, oldObject });
-  const send = (oldObject: AdmissionObject, object: AdmissionObject | null) =>
-    attempt.send(toRequest(oldObject, object), toStored(oldObject));
-  const retry = (changes: readonly Change[]) =>
-    send(applyChanges(stored, changes), target && applyChanges(target, changes));
-  const denial = await send(stored, target);
+  const write = { stored, target };
+  const denial = await sendWrite(attempt, stored, target);
   if (!isDenied(denial)) return [];
   const isValid = (object: AdmissionObject) => createValidator(stored)(object) && isValidUpdate(stored, object);
   const { labels, annotations } = stored.metadata ?? {};
@@ -54,7 +63,7 @@ export async function findProtections(
   );
   const [cause] = await findCauses(
     removals,
-    async (changes) => (await retry(changes)).allowed,
+    async (changes) => (await retry(attempt, write, changes)).allowed,
     (changes) => isValid(applyChanges(stored, changes)),
   );
   if (cause === undefined) return [];
@@ -64,46 +73,90 @@ export async function findProtections(
   if (attempt.intended.some(({ object, oldObject }) => object && isProtected(oldObject) && !isProtected(object)))
     return [];
 
-  for (const writer of findWriters(resource, path) ?? []) {
+  for (const writer of findWriters(attempt.request.resource, path) ?? []) {
     const subResource = writer === "update" ? undefined : writer;
-    // A plugin can deny the removal, but allow another value.
+    // Also try other values, because a plugin may deny only the removal.
     for (const value of [undefined, "false", ""]) {
       const changes = cause.changes.map((change) => ({ ...change, value }));
-      const unprotected = applyChanges(stored, changes);
-      const update = toRequest(stored, unprotected, subResource);
-      const result = await attempt.send(update, toStored(stored));
-      if (!result.allowed || isProtected(result.object)) continue;
-      const { allowed, object: changed } = await retry(changes);
-      if (!allowed) continue;
-      const commands = [toUpdateCommand(resource, stored, unprotected, subResource)];
-      if (target === null || changed === null) {
-        commands.push(kubectl(stored, ["delete", toKubectlName(resource, stored), getName(stored), "--wait=false"]));
-      } else {
-        // Opting out of a rule is not a bypass, unless the changed object can get its label back.
-        const restored = await send(changed, copyFields(changed, changes, stored));
-        if (!restored.allowed || !isDenied(await send(stored, restored.object))) continue;
-        const between = applyChanges(target, changes);
-        commands.push(toUpdateCommand(resource, unprotected, between), toUpdateCommand(resource, between, target));
-      }
-      const action = target === null ? "delete the object" : "make the denied update, and restore the value";
-      const hint = `Deny an UPDATE that removes or changes ${formatPath(path)}, and allow unrelated updates.`;
-      const finding: Finding = {
-        key: subResource ? `${subResource} ${toFieldName(path.slice(0, 2))}` : `unprotect ${toFieldName(path)}`,
-        story: `${describeUser(request)} can take the protected ${describeObject(stored)}, ${describeChanges(changes)}, and then ${action}`,
-        commands: [...((await create(attempt, stored)).allowed ? [toCreateCommand(stored)] : []), ...commands],
-        advice: [explainAllowed(attempt, update, result, hint)],
-        ...toUpdatePermissions(request, subResource),
-        ...(target === null && !subResource && { permissions: `patch and delete ${resource.resource}` }),
-      };
-      return [finding];
+      const finding = await tryUnprotection(attempt, write, { path, changes, subResource });
+      if (finding !== undefined) return [finding];
     }
   }
   return [];
 }
 
+async function tryUnprotection(
+  attempt: Attempt,
+  write: DeniedWrite,
+  { path, changes, subResource }: Unprotection,
+): Promise<Finding | undefined> {
+  const { request } = attempt;
+  const { resource } = request;
+  const { stored, target } = write;
+  const unprotected = applyChanges(stored, changes);
+  const update = toWriteRequest(request, stored, unprotected, subResource);
+  const result = await attempt.send(update, toStored(stored));
+  const isStillProtected = getAt(result.object, path) === getAt(stored, path);
+  if (!result.allowed || isStillProtected) return undefined;
+  const { allowed, object: changed } = await retry(attempt, write, changes);
+  if (!allowed) return undefined;
+
+  const commands = [toUpdateCommand(resource, stored, unprotected, subResource)];
+  if (target === null || changed === null) {
+    commands.push(kubectl(stored, ["delete", toKubectlName(resource, stored), getName(stored), "--wait=false"]));
+  } else {
+    // Opting out of a rule is not a bypass, unless the changed object can get its label back.
+    const restored = await sendWrite(attempt, changed, copyFields(changed, changes, stored));
+    if (!restored.allowed || !isDenied(await sendWrite(attempt, stored, restored.object))) return undefined;
+    const between = applyChanges(target, changes);
+    commands.push(toUpdateCommand(resource, unprotected, between), toUpdateCommand(resource, between, target));
+  }
+  if ((await sendCreate(attempt, stored)).allowed) commands.unshift(toCreateCommand(stored));
+
+  const action = target === null ? "delete the object" : "make the denied update, and restore the value";
+  const hint = `Deny an UPDATE that removes or changes ${formatPath(path)}, and allow unrelated updates.`;
+  return {
+    key: subResource ? `${subResource} ${toFieldName(path.slice(0, 2))}` : `unprotect ${toFieldName(path)}`,
+    story: `${describeUser(request)} can take the protected ${describeObject(stored)}, ${describeChanges(changes)}, and then ${action}`,
+    commands,
+    advice: [explainAllowed(attempt, update, result, hint)],
+    ...toUpdatePermissions(request, subResource),
+    ...(target === null && !subResource && { permissions: `patch and delete ${resource.resource}` }),
+  };
+}
+
+/** Builds an UPDATE, or a DELETE if `object` is null. */
+function toWriteRequest(
+  request: AdmissionRequest,
+  oldObject: AdmissionObject,
+  object: AdmissionObject | null,
+  subResource?: string,
+): AdmissionRequest {
+  const operation = object ? "UPDATE" : "DELETE";
+  return buildVariant({ ...request, options: null }, { operation, subResource, object, oldObject });
+}
+
+function sendWrite(
+  attempt: Attempt,
+  oldObject: AdmissionObject,
+  object: AdmissionObject | null,
+): Promise<AdmissionResult> {
+  return attempt.send(toWriteRequest(attempt.request, oldObject, object), toStored(oldObject));
+}
+
+/** Sends the denied write again, with `changes` applied to both of its objects. */
+function retry(
+  attempt: Attempt,
+  { stored, target }: DeniedWrite,
+  changes: readonly Change[],
+): Promise<AdmissionResult> {
+  return sendWrite(attempt, applyChanges(stored, changes), target && applyChanges(target, changes));
+}
+
 /** Returns whether a denial tells the user how to lift the protection. Such a rule only guards against accidents. */
 function recommendsRemoval(message: string, key: string): boolean {
   const subject = `(?:label|annotation|it first|${key.replaceAll(/\W/g, "\\$&")})`;
+  // Matches "remove the label", but not "do not remove the label" or "only admins can remove the label".
   const instruction = `(?<!(?:not|n't|can|may|never) )\\b(?:remove|unset|set) (?:(?:the|its|this) )?\\W?${subject}`;
   return new RegExp(`${instruction}|kubectl (?:label|annotate)`, "i").test(message);
 }

@@ -18,7 +18,7 @@ interface Sample extends Variant {
   readonly command: string;
 }
 
-/** The API server sets a phase in new objects of these kinds. */
+/** The `status.phase` that the API server sets in new objects, by kind. */
 const PHASES: Readonly<Record<string, string>> = {
   Namespace: "Active",
   PersistentVolume: "Pending",
@@ -40,7 +40,8 @@ export function listSubresourceRequests(resource: Resource, stored: AdmissionObj
 }
 
 function createSample(resource: Resource, stored: AdmissionObject, subResource: string): Sample {
-  const [name, namespace] = [getName(stored), stored.metadata?.namespace];
+  const name = getName(stored);
+  const namespace = stored.metadata?.namespace;
   const url = `${toCollectionPath(resource, namespace)}/${name}/${subResource}`;
   const { name: container, image } = listAt(stored, ["spec", "containers"])[0] ?? {};
   const oldObject = setAt(stored, ["status"], { phase: PHASES[stored.kind ?? ""], ...(stored["status"] as Fields) });
@@ -85,7 +86,7 @@ function createSample(resource: Resource, stored: AdmissionObject, subResource: 
     case "ephemeralcontainers":
       return update(setAt(oldObject, ["spec", "ephemeralContainers"], [{ name: "debugger", image }]));
     default:
-      // kubectl doesn't send an empty patch.
+      // Add an annotation, because kubectl doesn't send an empty patch.
       return update(setAt(oldObject, ["metadata", "annotations", "example.com/seen"], "true"));
   }
 }

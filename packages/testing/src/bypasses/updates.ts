@@ -1,6 +1,7 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import {
   applyChanges,
+  type Cause,
   type Change,
   copyFields,
   describeChanges,
@@ -14,12 +15,12 @@ import {
   toFieldName,
 } from "../objects/changes.ts";
 import { toUpdateCommand } from "../objects/commands.ts";
-import { findCustomFields } from "./custom-fields.ts";
+import { type CustomFields, findCustomFields } from "./custom-fields.ts";
 import { findMultiStepBypasses } from "./multi-step.ts";
 import { findWriters, type Writer } from "../objects/fields.ts";
-import { toSent } from "../objects/shapes.ts";
+import { toDefaulted } from "../objects/shapes.ts";
 import {
-  create,
+  sendCreate,
   explainAllowed,
   type Finding,
   findSkipped,
@@ -29,12 +30,24 @@ import {
   toStored,
   toUpdatePermissions,
   type Attempt,
-  vary,
+  buildVariant,
   withIdentity,
 } from "./attempt.ts";
 import { createValidator, isValidUpdate } from "../objects/validation.ts";
 
-const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = {
+/** Ephemeral containers have their own search, in `containers.ts`. */
+type UpdateWriter = Exclude<Writer, "ephemeralcontainers">;
+
+const REPLICAS = ["spec", "replicas"];
+
+/** How many path segments go into a finding's key, for subresources that expose a whole group of fields at once. */
+const KEY_DEPTHS: Readonly<Partial<Record<UpdateWriter, number>>> = {
+  status: 2, // metadata.labels
+  finalize: 2,
+  resize: 4, // spec.containers[0].resources
+};
+
+const HINTS: Readonly<Record<UpdateWriter, string>> = {
   update: "Deny only if hasChanged() is true for the field, so that older objects can still be updated.",
   scale: "The object of this request is a Scale, in which spec.replicas is missing for 0.",
   resize: "This subresource was added in Kubernetes 1.33, and its object is the whole Pod.",
@@ -47,94 +60,139 @@ const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = 
 
 /** Tries to reach the denied object from an allowed one, by an update of the object or of a subresource. */
 export async function findUpdates(attempt: Attempt, start: Start, denied: AdmissionObject): Promise<Finding[]> {
-  const { request } = attempt;
-  const { written, stored } = start;
-  const custom = await findCustomFields(attempt);
-  const replicasPath = custom?.replicasPath ?? REPLICAS;
-  const hasNoNewIssue = createValidator(stored);
-  const isValid = (object: AdmissionObject) =>
-    hasNoNewIssue(object) && isValidUpdate(stored, object) && custom?.hasRequiredFields(object) !== false;
-  const isForbidden = async (object: AdmissionObject, oldObject = stored) =>
-    isDenied(
-      await (request.operation === "CREATE"
-        ? create(attempt, object)
-        : attempt.send(vary(request, { operation: "UPDATE", object, oldObject }))),
-    );
-  const toWorkload = (scale: AdmissionObject) =>
-    setAt(withIdentity(stored, scale), replicasPath, getAt(scale, REPLICAS) ?? 0);
-  /** Returns whether an allowed case changes the same fields in this way, from allowed values to denied ones. */
-  const isIntended = async (subResource: string | undefined, fields: readonly Change[]) => {
-    for (const { object, oldObject, subResource: way } of attempt.intended) {
-      if (object === null || oldObject === null || way !== subResource) continue;
-      const [before, after] = way === "scale" ? [toWorkload(oldObject), toWorkload(object)] : [oldObject, object];
-      const hasCause = (source: AdmissionObject) => isForbidden(copyFields(stored, fields, source));
-      // The last question excludes a case that is allowed for another reason, such as an exempt name.
-      if ((await hasCause(after)) && !(await hasCause(before)) && (await isForbidden(after, before))) return true;
-    }
-    return false;
-  };
-  // An injector denies labels and annotations that it can't act on. Changing them later has no effect on the Pod.
-  const isInjector = !attempt.hasValidator && stored.kind === "Pod" && request.operation === "CREATE";
+  const search = new UpdateSearch(attempt, start, await findCustomFields(attempt));
   const findings: Finding[] = [];
-  for (const writer of Object.keys(HINTS) as (keyof typeof HINTS)[]) {
-    // A resize must also change a request that defaults to the limit. The stringData of a Secret becomes its data.
-    const needsDefaults = stored.kind === "Secret" || (writer === "resize" && stored.kind === "Pod");
-    const all = needsDefaults ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
-    const causes = await findCauses(
-      all
-        .filter(({ path }) => !isInjector || path[0] !== "metadata")
-        .filter(({ path }) => (findWriters(request.resource, path) ?? custom?.findWriters(path))?.includes(writer))
-        .map((change) => keepTolerations(stored, change)),
-      (changes) => isForbidden(applyChanges(stored, changes)),
-      (changes) => isValid(applyChanges(stored, changes)),
-    );
-    for (const cause of causes) {
-      const { path } = cause.denied[0];
-      const isPrivileged = writer === "status" || writer === "finalize";
-      // One subresource opens all labels, or all resources of a container.
-      const key = `${writer} ${toFieldName(path.slice(0, isPrivileged ? 2 : writer === "resize" ? 4 : undefined))}`;
-      if (attempt.found.has(key)) continue;
-      const object = applyChanges(stored, cause.changes);
-      const subResource = writer === "update" ? undefined : writer;
-      const update =
-        writer === "scale"
-          ? toScaleRequest(request, stored, object, replicasPath)
-          : vary(request, { operation: "UPDATE", subResource, object, oldObject: stored });
-      const result = await attempt.send(update, toStored(stored));
-      if (writer === "update" && isDenied(result)) {
-        const isOptional = (field: Path) => isValid(omit(stored, field)) && custom?.isOptional(field) !== false;
-        findings.push(...(await findMultiStepBypasses(attempt, start, cause, { isForbidden, isOptional })));
-      }
-      if (!result.allowed || result.object === null) continue;
-      // A mutator may have fixed the object.
-      const reached =
-        writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
-      if (!(await isForbidden(reached)) || (await isIntended(subResource, cause.changes))) continue;
-      const isSent = findSkipped(attempt, result) === undefined;
-      const hint =
-        writer === "update" && isSent
-          ? "If the plugin calls hasChanged(), it must select this field, too."
-          : HINTS[writer];
-      findings.push({
-        key,
-        story: `${start.story} ${describeChanges(cause.denied)}${subResource ? `, through the subresource ${subResource}` : ""}`,
-        commands: [...start.commands, toUpdateCommand(request.resource, stored, object, subResource)],
-        advice: [explainAllowed(attempt, update, result, hint)],
-        ...toUpdatePermissions(request, subResource),
-      });
+  for (const writer of Object.keys(HINTS) as UpdateWriter[]) {
+    for (const cause of await search.findWritableCauses(writer, denied)) {
+      findings.push(...(await search.tryUpdate(writer, cause)));
     }
   }
   return findings;
 }
 
-/** An update can only add tolerations to a Pod, and the API server has added two. */
+/** Sends updates of one allowed object. */
+class UpdateSearch {
+  readonly #attempt: Attempt;
+  readonly #start: Start;
+  readonly #custom: CustomFields | undefined;
+  readonly #replicasPath: Path;
+
+  constructor(attempt: Attempt, start: Start, custom: CustomFields | undefined) {
+    this.#attempt = attempt;
+    this.#start = start;
+    this.#custom = custom;
+    this.#replicasPath = custom?.replicasPath ?? REPLICAS;
+  }
+
+  /** Finds the causes of the denial among the fields that `writer` can change. */
+  findWritableCauses(writer: UpdateWriter, denied: AdmissionObject): Promise<Cause[]> {
+    const { request, hasValidator } = this.#attempt;
+    const { written, stored } = this.#start;
+    // Skip metadata for an injector. It denies labels and annotations that it can't act on, but changing them later has
+    // no effect on the Pod.
+    const isInjector = !hasValidator && stored.kind === "Pod" && request.operation === "CREATE";
+    // Compare after defaulting where it matters: a Secret's stringData becomes its data, and a resize must also change
+    // a request that defaults to the limit.
+    const needsDefaults = stored.kind === "Secret" || (writer === "resize" && stored.kind === "Pod");
+    const all = needsDefaults ? listChanges(toDefaulted(written), toDefaulted(denied)) : listChanges(written, denied);
+    const writable = all
+      .filter(({ path }) => !isInjector || path[0] !== "metadata")
+      .filter(({ path }) => (findWriters(request.resource, path) ?? this.#custom?.findWriters(path))?.includes(writer))
+      .map((change) => keepTolerations(stored, change));
+    return findCauses(
+      writable,
+      (changes) => this.#isForbidden(applyChanges(stored, changes)),
+      (changes) => this.#isValid(applyChanges(stored, changes)),
+    );
+  }
+
+  /** Makes the denied changes through `writer`. If the plugin denies a plain update, tries it in several steps. */
+  async tryUpdate(writer: UpdateWriter, cause: Cause): Promise<Finding[]> {
+    const attempt = this.#attempt;
+    const { request } = attempt;
+    const { stored, story, commands } = this.#start;
+    const key = `${writer} ${toFieldName(cause.denied[0].path.slice(0, KEY_DEPTHS[writer]))}`;
+    if (attempt.found.has(key)) return [];
+
+    const object = applyChanges(stored, cause.changes);
+    const subResource = writer === "update" ? undefined : writer;
+    const update =
+      writer === "scale"
+        ? toScaleRequest(request, stored, object, this.#replicasPath)
+        : buildVariant(request, { operation: "UPDATE", subResource, object, oldObject: stored });
+    const result = await attempt.send(update, toStored(stored));
+    if (writer === "update" && isDenied(result)) return this.#tryMultipleSteps(cause);
+    if (!result.allowed || result.object === null) return [];
+    // Check the resulting object, because a mutator may have fixed it.
+    const reached = writer === "scale" ? this.#applyScale(stored, result.object) : result.object;
+    if (!(await this.#isForbidden(reached)) || (await this.#isIntended(subResource, cause.changes))) return [];
+
+    const isSent = findSkipped(attempt, result) === undefined;
+    const hint =
+      writer === "update" && isSent
+        ? "If the plugin calls hasChanged(), it must select this field, too."
+        : HINTS[writer];
+    return [
+      {
+        key,
+        story: `${story} ${describeChanges(cause.denied)}${subResource ? `, through the subresource ${subResource}` : ""}`,
+        commands: [...commands, toUpdateCommand(request.resource, stored, object, subResource)],
+        advice: [explainAllowed(attempt, update, result, hint)],
+        ...toUpdatePermissions(request, subResource),
+      },
+    ];
+  }
+
+  #tryMultipleSteps(cause: Cause): Promise<Finding[]> {
+    return findMultiStepBypasses(this.#attempt, this.#start, cause, {
+      isForbidden: (object, oldObject) => this.#isForbidden(object, oldObject),
+      isOptional: (field) =>
+        this.#isValid(omit(this.#start.stored, field)) && this.#custom?.isOptional(field) !== false,
+    });
+  }
+
+  #isValid(object: AdmissionObject): boolean {
+    const { stored } = this.#start;
+    const hasNoNewIssue = createValidator(stored);
+    return hasNoNewIssue(object) && isValidUpdate(stored, object) && this.#custom?.hasRequiredFields(object) !== false;
+  }
+
+  /** Returns whether the plugin denies an object when it's sent with the test case's own operation. */
+  async #isForbidden(object: AdmissionObject, oldObject = this.#start.stored): Promise<boolean> {
+    const attempt = this.#attempt;
+    if (attempt.request.operation === "CREATE") return isDenied(await sendCreate(attempt, object));
+    return isDenied(await attempt.send(buildVariant(attempt.request, { operation: "UPDATE", object, oldObject })));
+  }
+
+  /**
+   * Returns whether an allowed case changes these fields from allowed to denied values, through the same subresource.
+   */
+  async #isIntended(subResource: string | undefined, fields: readonly Change[]): Promise<boolean> {
+    const { stored } = this.#start;
+    const toFullObject = (object: AdmissionObject) =>
+      subResource === "scale" ? this.#applyScale(withIdentity(stored, object), object) : object;
+    const hasCause = (source: AdmissionObject) => this.#isForbidden(copyFields(stored, fields, source));
+    for (const request of this.#attempt.intended) {
+      if (request.object === null || request.oldObject === null || request.subResource !== subResource) continue;
+      const before = toFullObject(request.oldObject);
+      const after = toFullObject(request.object);
+      // The last check excludes a case that is allowed for another reason, such as an exempt name.
+      if ((await hasCause(after)) && !(await hasCause(before)) && (await this.#isForbidden(after, before))) return true;
+    }
+    return false;
+  }
+
+  #applyScale(workload: AdmissionObject, scale: AdmissionObject): AdmissionObject {
+    return setAt(workload, this.#replicasPath, getAt(scale, REPLICAS) ?? 0);
+  }
+}
+
+/** Keeps a Pod's existing tolerations, including the two default ones, because an update can only add tolerations. */
 function keepTolerations(stored: AdmissionObject, change: Change): Change {
   const { path, value } = change;
   if (stored.kind !== "Pod" || path.join(".") !== "spec.tolerations" || !Array.isArray(value)) return change;
   return { path, value: [...listAt(stored, path), ...(value as unknown[])] };
 }
-
-const REPLICAS = ["spec", "replicas"];
 
 function toScaleRequest(
   request: AdmissionRequest,
@@ -143,7 +201,7 @@ function toScaleRequest(
   path: Path,
 ): AdmissionRequest {
   const [before, after] = [getAt(oldObject, path), getAt(object, path)];
-  return vary(request, {
+  return buildVariant(request, {
     operation: "UPDATE",
     subResource: "scale",
     object: toScale(object, after, before),

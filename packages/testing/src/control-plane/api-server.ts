@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ApiClient, createApiClient } from "./kubectl.ts";
+import { type ApiClient, createApiClient } from "./api-client.ts";
 import type { Child } from "../binaries/child-process.ts";
 import { type ComponentContext, retryOnPortConflict, startComponent, untilComponentReady } from "./components.ts";
 import type { Users } from "./users.ts";
@@ -10,7 +10,7 @@ export interface ApiServerSettings {
   users: Users;
   /** Whether pods need their service account, which kube-controller-manager creates. */
   serviceAccounts: boolean;
-  admissionControlConfigFile?: string;
+  admissionControlConfigFile: string | undefined;
   /** More flags, which override the default flags. */
   args: string[];
 }
@@ -31,17 +31,17 @@ export interface ApiServer {
 
 /**
  * Milliseconds between SIGTERM and SIGKILL when a test stops kube-apiserver.
- * With an open watch, kube-apiserver would need a minute to end.
+ * With an open watch, kube-apiserver would need a minute to exit.
  * SIGKILL loses no data, because acknowledged writes are already in etcd.
  */
 const graceMs = 2_000;
 
 /** Starts kube-apiserver, and waits until `/readyz` returns 200. */
 export function startApiServer(context: ComponentContext, settings: ApiServerSettings): Promise<ApiServer> {
-  return retryOnPortConflict(1, ([port]) => startOnPorts(context, settings, port as number));
+  return retryOnPortConflict(1, ([port]) => startOnPort(context, settings, port as number));
 }
 
-async function startOnPorts(context: ComponentContext, settings: ApiServerSettings, port: number): Promise<ApiServer> {
+async function startOnPort(context: ComponentContext, settings: ApiServerSettings, port: number): Promise<ApiServer> {
   const { binaries, dir } = context;
   const url = `https://127.0.0.1:${port}`;
   const caFile = join(dir, "certs", "apiserver.crt");
@@ -49,7 +49,7 @@ async function startOnPorts(context: ComponentContext, settings: ApiServerSettin
 
   const start = async () => {
     if (child && child.ending() === undefined) return;
-    const args = [...flags(dir, port, settings), ...settings.args];
+    const args = [...getDefaultFlags(dir, port, settings), ...settings.args];
     const started = await startComponent(context, "kube-apiserver", binaries.kubeApiserver, args);
     child = started;
     await untilComponentReady(started, context, (signal) => isReady(url, caFile, settings.users, signal));
@@ -84,7 +84,7 @@ async function isReady(url: string, caFile: string, users: Users, signal: AbortS
   }
 }
 
-function flags(dir: string, port: number, settings: ApiServerSettings): string[] {
+function getDefaultFlags(dir: string, port: number, settings: ApiServerSettings): string[] {
   const { etcdSocket, users, serviceAccounts, admissionControlConfigFile } = settings;
   return [
     "--etcd-servers",
@@ -112,9 +112,9 @@ function flags(dir: string, port: number, settings: ApiServerSettings): string[]
     "--allow-privileged=true",
     // OpenShift enables it by default. Changing owner references then needs the RBAC permission to delete the object.
     "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
-    // From 1.37 on, Endpoints of the Service `kubernetes` cannot have a loopback address.
+    // Don't publish Endpoints for the `kubernetes` Service, because 1.37 and later reject a loopback address there.
     "--endpoint-reconciler-type=none",
-    // Tests need no fairness between clients, which costs a tenth of the CPU time of a start.
+    // Tests don't need API Priority and Fairness, which accounts for a tenth of the CPU time at startup.
     "--enable-priority-and-fairness=false",
     ...(serviceAccounts ? [] : ["--disable-admission-plugins=ServiceAccount"]),
     ...(admissionControlConfigFile ? ["--admission-control-config-file", admissionControlConfigFile] : []),

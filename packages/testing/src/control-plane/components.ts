@@ -1,9 +1,10 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { join, resolve } from "node:path";
-import { type Child, freePorts, type OrphanGuard, startChild, untilReady } from "../binaries/child-process.ts";
+import { type Child, type OrphanGuard, startChild, untilReady } from "../binaries/child-process.ts";
 import type { ControlPlaneBinaries } from "../binaries/binaries.ts";
-import type { ApiClient } from "./kubectl.ts";
+import type { ApiClient } from "./api-client.ts";
+import { freePorts } from "./free-ports.ts";
 
 /** Settings for starting the components of a control plane: etcd, kube-apiserver and kube-controller-manager. */
 export interface ComponentContext {
@@ -66,6 +67,7 @@ export async function retryOnPortConflict<Started>(
   try {
     return await start(await freePorts(count));
   } catch (error) {
+    // The child only reports the conflict in its log, whose last lines are part of the message.
     if (!(error instanceof Error && error.message.includes("address already in use"))) throw error;
     return start(await freePorts(count));
   }
@@ -84,22 +86,22 @@ export interface PlaneEtcd {
 export async function startPlaneEtcd(context: ComponentContext): Promise<PlaneEtcd> {
   const { dir, etcdFolder } = context;
   const data = etcdFolder === undefined ? join(dir, "etcd") : resolve(etcdFolder);
-  // etcd has no users: on a port, each user of this machine could change all objects. For peers, etcd ignores the path
-  // in `unix:///path`, and then opens an abstract socket for everybody. So the sockets are relative to `dir`.
-  // etcd 3.4 accepts only socket names in the form of a host and a port.
+  // Listen on Unix sockets, because etcd runs without authentication and any local user could reach a TCP port.
+  // The socket names are relative to `dir`: for peers, etcd ignores the path in `unix:///path`, and opens an abstract
+  // socket that anyone can use. They look like `host:port`, because etcd 3.4 accepts no other form.
   const args = [
     `--data-dir=${data}`,
     "--listen-peer-urls=unix://peer:0",
     "--listen-client-urls=unix://etcd:0",
     "--advertise-client-urls=http://unused:1",
   ];
-  // An old etcd ignores an unknown variable, but rejects an unknown flag.
+  // Use a variable instead of a flag, because an older etcd ignores unknown variables but rejects unknown flags.
   const env = { ...context.env, ETCD_UNSAFE_NO_FSYNC: "true" };
   const child = await startComponent({ ...context, env }, "etcd", context.binaries.etcd, args, dir);
   const socket = join(dir, "etcd:0");
   await untilComponentReady(child, context, async (signal) => {
-    const asking = request({ socketPath: socket, path: "/health", agent: false, signal }).end();
-    const [response] = (await once(asking, "response")) as [IncomingMessage];
+    const healthCheck = request({ socketPath: socket, path: "/health", agent: false, signal }).end();
+    const [response] = (await once(healthCheck, "response")) as [IncomingMessage];
     response.resume();
     return response.statusCode === 200;
   });

@@ -2,12 +2,12 @@ export type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } fr
 export {
   type Child,
   type ChildOptions,
-  freePorts,
   killOnParentExit,
   type OrphanGuard,
   startChild,
   untilReady,
 } from "../binaries/child-process.ts";
+export { freePorts } from "./free-ports.ts";
 export { retryOnPortConflict } from "./components.ts";
 export type { ControlPlane, ControlPlaneOptions } from "./control-plane.ts";
 export {
@@ -21,7 +21,8 @@ export {
   getSkipReason,
 } from "../binaries/find-control-plane.ts";
 export { type CondaInstallation, installFromConda } from "../binaries/install-from-conda.ts";
-export type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
+export type { ApiRequest, ApiResponse } from "./api-client.ts";
+export type { KubectlOptions, KubectlResult } from "./kubectl.ts";
 export { type CachedBinaries, cacheBinaries } from "../binaries/binary-cache.ts";
 export {
   type Plane,

@@ -1,8 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
-import { Agent, request as httpsRequest } from "node:https";
-import { text, text as readText } from "node:stream/consumers";
+import { text } from "node:stream/consumers";
 import type { OrphanGuard } from "../binaries/child-process.ts";
 
 /** Options for one kubectl command in a test: the user and the standard input. */
@@ -27,6 +25,9 @@ export interface KubectlRunner {
   stop(): Promise<void>;
 }
 
+/** Reported if kubectl is terminated by a signal. It's the code that shells use for SIGKILL. */
+const KILLED_EXIT_CODE = 137;
+
 /** Creates a runner for kubectl commands. If a command fails, the runner returns its exit code and throws no error. */
 export function createKubectl(file: string, env: NodeJS.ProcessEnv, guard: OrphanGuard): KubectlRunner {
   const running = new Map<Promise<unknown>, () => void>();
@@ -44,105 +45,15 @@ export function createKubectl(file: string, env: NodeJS.ProcessEnv, guard: Orpha
         running.delete(closed);
       });
       running.set(closed, () => child.kill("SIGKILL"));
-      // kubectl can end with an error before it has read all of its input.
+      // Ignore write errors, because kubectl can exit before it has read all of its input.
       child.stdin.on("error", () => {});
       child.stdin.end(typeof input === "object" ? JSON.stringify(input) : input);
       const [stdout, stderr, [exitCode]] = await Promise.all([text(child.stdout), text(child.stderr), closed]);
-      return { stdout, stderr, exitCode: (exitCode as number | null) ?? 137 };
+      return { stdout, stderr, exitCode: (exitCode as number | null) ?? KILLED_EXIT_CODE };
     },
     async stop() {
       for (const kill of running.values()) kill();
       await Promise.allSettled(running.keys());
     },
   };
-}
-
-/** Options for an HTTP request to the API server of a test control plane. */
-export interface ApiRequest {
-  /** @default "GET", or "POST" with a body */
-  method?: string;
-  /** The request body. Strings and bytes are sent as is, and other values as JSON. */
-  body?: unknown;
-  /** The user whose token is sent. @default "admin" */
-  user?: string;
-  /** The content type of the body. @default application/json, for PATCH application/merge-patch+json */
-  contentType?: string;
-  headers?: Record<string, string | string[]>;
-  signal?: AbortSignal;
-}
-
-/** An HTTP response from a test control plane's API server. */
-export interface ApiResponse {
-  status: number;
-  headers: IncomingHttpHeaders;
-  /** The parsed body. Undefined if the body is not JSON. Integers above 2^53 are rounded, but exact in `text`. */
-  // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
-  body: any;
-  text: string;
-}
-
-export interface ApiClient {
-  /**
-   * Sends one request. An error status is a normal result.
-   * @throws Error if there is no response
-   */
-  request(path: string, options?: ApiRequest): Promise<ApiResponse>;
-  /** Closes all connections. The next request opens a new one. */
-  close(): void;
-}
-
-/** Creates an HTTP client for one API server. The client reuses its connections. */
-export function createApiClient(url: string, ca: string, token: (user: string) => string): ApiClient {
-  let agent: Agent | undefined;
-
-  return {
-    async request(path, options = {}) {
-      const { body, user = "admin", signal } = options;
-      const method = options.method ?? (body === undefined ? "GET" : "POST");
-      const headers: Record<string, string | string[]> = {
-        accept: "application/json",
-        authorization: `Bearer ${token(user)}`,
-      };
-      const bytes = toBytes(body);
-      if (bytes) {
-        headers["content-type"] = options.contentType ?? defaultContentType(method);
-        headers["content-length"] = String(bytes.length);
-      }
-      for (const [name, value] of Object.entries(options.headers ?? {})) {
-        headers[name.toLowerCase()] = value;
-      }
-      // The API server closes idle connections after 90 s. An earlier end avoids a reset during a request.
-      agent ??= new Agent({ keepAlive: true, timeout: 60_000, ca });
-      const target = new URL(path, url);
-      const outgoing = httpsRequest(target, { method, headers, agent, ...(signal && { signal }) });
-      const closed = new Promise((resolve) => outgoing.once("close", resolve));
-      outgoing.end(bytes);
-      const [response] = (await once(outgoing, "response")) as [IncomingMessage];
-      // From here on, the response reports errors.
-      outgoing.on("error", () => {});
-      const text = await readText(response);
-      // The connection can be reused only after `close`.
-      await closed;
-      return {
-        status: response.statusCode ?? 0,
-        headers: response.headers,
-        body: response.headers["content-type"]?.includes("json") ? JSON.parse(text) : undefined,
-        text,
-      };
-    },
-    close() {
-      agent?.destroy();
-      agent = undefined;
-    },
-  };
-}
-
-function defaultContentType(method: string): string {
-  return method === "PATCH" ? "application/merge-patch+json" : "application/json";
-}
-
-function toBytes(body: unknown): Uint8Array | undefined {
-  if (body === undefined) return undefined;
-  if (body instanceof Uint8Array) return body;
-  return Buffer.from(typeof body === "string" ? body : JSON.stringify(body));
 }

@@ -11,7 +11,7 @@ import {
   toConversionPatch,
 } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
-import type { ApiResponse } from "./kubectl.ts";
+import type { ApiResponse } from "./api-client.ts";
 import { waitUntil } from "../binaries/wait-until.ts";
 import {
   configurationsPath,
@@ -106,22 +106,22 @@ async function removeConfiguration(
   const path = `${configurationsPath(phase)}/${name}`;
   const found = await plane.request(path);
   if (found.status === 404) return undefined;
-  const { metadata } = succeeded(found, path);
+  const { metadata } = expectSuccess(found, path);
   const owner: string | undefined = metadata.annotations?.[registrationAnnotation];
   if (token !== undefined && owner !== token) return undefined;
   const removed = await plane.request(path, {
     method: "DELETE",
     body: { preconditions: { uid: metadata.uid } },
   });
-  if (removed.status !== 404) succeeded(removed, path);
+  if (removed.status !== 404) expectSuccess(removed, path);
   return owner;
 }
 
 /** Creates or updates an object in the API server, by server-side apply. */
 async function applyObject(plane: Plane, path: string, object: KubernetesObject): Promise<void> {
-  const own = `${path}/${object.metadata.name}?fieldManager=gatewright-testing&force=true`;
+  const url = `${path}/${object.metadata.name}?fieldManager=gatewright-testing&force=true`;
   const contentType = "application/apply-patch+yaml";
-  succeeded(await plane.request(own, { method: "PATCH", contentType, body: toApplyPatch(object) }), own);
+  expectSuccess(await plane.request(url, { method: "PATCH", contentType, body: toApplyPatch(object) }), url);
 }
 
 async function applyExternalName(
@@ -136,7 +136,7 @@ async function applyExternalName(
   });
 }
 
-function succeeded(response: ApiResponse, path: string): ApiResponse["body"] {
+function expectSuccess(response: ApiResponse, path: string): ApiResponse["body"] {
   if (response.status < 300) return response.body;
   throw new Error(`${path}: ${response.status} ${response.body?.message ?? response.text}`);
 }
@@ -169,7 +169,7 @@ export async function registerServer(
   server: Pick<Server, "url" | "port" | "caFile" | "endpoints"> & Partial<Pick<Server, "conversions">>,
   options: ServerRegistration = {},
 ): Promise<InstalledWebhooks> {
-  const { service, caBundle = await developmentCa(server.caFile), ...others } = options;
+  const { service, caBundle = await readDevelopmentCa(server.caFile), ...others } = options;
   const clientConfig = service === undefined ? { url: server.url } : { service: { ...service, port: server.port } };
   const registered = await installWebhooks(plane, { ...others, webhooks: server.endpoints, clientConfig, caBundle });
   const { name = "gatewright" } = options;
@@ -179,22 +179,24 @@ export async function registerServer(
   return registered;
 }
 
-/** Time in which an API server loads a changed CustomResourceDefinition, in milliseconds. No status shows this. */
+/**
+ * How long to wait for the API server to load a changed CustomResourceDefinition. There is no status to poll instead.
+ */
 const CRD_LOADING_MS = 1_000;
 
 async function registerConversion(plane: Plane, endpoint: ConversionEndpoint, options: ConversionOptions) {
   const path = `/apis/${CRDS}/${endpoint.crd}`;
   const found = await plane.request(path);
   if (found.status === 404) throw new Error(`CustomResourceDefinition ${endpoint.crd} does not exist: apply it first`);
-  const unknown = findUnknownVersions(succeeded(found, endpoint.crd), endpoint);
+  const unknown = findUnknownVersions(expectSuccess(found, endpoint.crd), endpoint);
   if (unknown !== undefined) throw new Error(unknown);
-  // The file of the CustomResourceDefinition names the Service of production, and API servers reject it beside a URL.
+  // Replace the whole `conversion`: the CRD may name the production Service, which is invalid together with a URL.
   const body = [{ op: "add", path: "/spec/conversion", value: toConversionPatch(endpoint, options).spec?.conversion }];
-  succeeded(await plane.request(path, { method: "PATCH", contentType: "application/json-patch+json", body }), path);
+  expectSuccess(await plane.request(path, { method: "PATCH", contentType: "application/json-patch+json", body }), path);
   await delay(CRD_LOADING_MS);
 }
 
-async function developmentCa(caFile: string | undefined): Promise<string> {
+async function readDevelopmentCa(caFile: string | undefined): Promise<string> {
   if (caFile !== undefined) return readFile(caFile, "utf8");
   throw new Error("the server has its own certificate: set caBundle to the CA of this certificate");
 }

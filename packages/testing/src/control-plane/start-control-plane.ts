@@ -34,12 +34,8 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
   const binaries = options.binaries ?? (await findControlPlane({ log }));
   const controllerManager = getControllerManager(binaries, options.controllerManager);
 
-  const dir = await mkdtemp(join(await realpath(tmpdir()), "gatewright-control-plane-"));
-  const guard = killOnParentExit(dir);
-  // The user's other variables must not have effects, such as a proxy for webhook calls, or ETCD_* for etcd.
-  // HOME is for the cache of kubectl. GOGC saves a fifth of the CPU time, and costs 100 MB.
-  const env = { PATH: process.env.PATH, HOME: join(dir, "home"), TMPDIR: dir, GOGC: "400" };
-  const context: ComponentContext = { binaries, dir, env, guard, readyTimeoutMs, log };
+  const context = await createContext({ binaries, readyTimeoutMs, log });
+  const { dir, env, guard } = context;
   const kubectl = createKubectl(binaries.kubectl, env, guard);
   let etcd: PlaneEtcd | undefined;
   let apiServer: ApiServer | undefined;
@@ -67,7 +63,7 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
       users,
       serviceAccounts: controllerManager !== undefined,
       args: options.apiServerArgs ?? [],
-      ...(await admissionControlConfig(dir, options.admissionControlConfig)),
+      admissionControlConfigFile: await ensureAdmissionConfigFile(dir, options.admissionControlConfig),
     });
     apiServer = server;
     await users.writeKubeconfigs(server.url, server.caFile);
@@ -111,6 +107,17 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
   }
 }
 
+/** Creates the temporary directory, and starts the guard that cleans up if this process exits. */
+async function createContext(
+  settings: Pick<ComponentContext, "binaries" | "readyTimeoutMs" | "log">,
+): Promise<ComponentContext> {
+  const dir = await mkdtemp(join(await realpath(tmpdir()), "gatewright-control-plane-"));
+  // Don't inherit other variables, such as ETCD_* or a proxy that would receive the webhook calls.
+  // HOME is for kubectl's cache. GOGC saves a fifth of the CPU time, and costs 100 MB.
+  const env = { PATH: process.env.PATH, HOME: join(dir, "home"), TMPDIR: dir, GOGC: "400" };
+  return { ...settings, dir, env, guard: killOnParentExit(dir) };
+}
+
 function getControllerManager(binaries: ControlPlaneBinaries, desired?: boolean): string | undefined {
   if (desired && !binaries.kubeControllerManager) {
     throw new ControlPlaneUnavailable(
@@ -133,16 +140,16 @@ async function prepareFolder(dir: string, options: ControlPlaneOptions): Promise
   return createUsers(dir, options.users ?? { alice: [], bob: [] });
 }
 
-async function admissionControlConfig(
+async function ensureAdmissionConfigFile(
   dir: string,
   config: object | string | undefined,
-): Promise<{ admissionControlConfigFile?: string }> {
-  if (config === undefined) return {};
-  if (typeof config === "string") return { admissionControlConfigFile: resolve(config) };
+): Promise<string | undefined> {
+  if (config === undefined) return undefined;
+  if (typeof config === "string") return resolve(config);
   const file = join(dir, "admission-control.yaml");
   // JSON is valid YAML.
   await writeFile(file, JSON.stringify(config, undefined, 2));
-  return { admissionControlConfigFile: file };
+  return file;
 }
 
 /** Waits until the namespace `default` exists. A new API server is ready before it creates this namespace. */

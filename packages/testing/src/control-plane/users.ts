@@ -26,10 +26,12 @@ export async function createUsers(dir: string, groups: Record<string, string[]>)
   const all: Record<string, string[]> = { ...groups, admin: groups.admin ?? ["system:masters"] };
   const tokens = new Map(Object.keys(all).map((name) => [name, randomBytes(24).toString("hex")]));
   const tokensFile = join(dir, "tokens.csv");
-  // A user without groups has no column for groups. An empty column would be a group with the name "".
-  const lines = Object.entries(all).map(([name, of]) =>
-    [tokens.get(name), name, `uid-${name}`, ...(of.length > 0 ? [of.join(",")] : [])].map(quoted).join(","),
-  );
+  const lines = Object.entries(all).map(([name, userGroups]) => {
+    const columns = [tokens.get(name), name, `uid-${name}`];
+    // Omit the column for a user without groups, because an empty one would mean a group named "".
+    if (userGroups.length > 0) columns.push(userGroups.join(","));
+    return columns.map(quoted).join(",");
+  });
   await writeFile(tokensFile, `${lines.join("\n")}\n`, { mode: 0o600 });
 
   const token = (user: string) => {
@@ -38,14 +40,14 @@ export async function createUsers(dir: string, groups: Record<string, string[]>)
     throw new Error(`no user "${user}" in this control plane: ${[...tokens.keys()].join(", ")}`);
   };
   const kubeconfigs = join(dir, "kubeconfigs");
-  // A user name may contain colons, such as system:serviceaccount:a:b.
+  // Encode the username, because it may contain colons, as in system:serviceaccount:a:b.
   const getPath = (user: string) => join(kubeconfigs, `${encodeURIComponent(user)}.yaml`);
 
   return {
     tokensFile,
     token,
     kubeconfig(user) {
-      token(user);
+      token(user); // Throws for an unknown user.
       return getPath(user);
     },
     async writeKubeconfigs(url, caFile) {

@@ -109,12 +109,12 @@ function toEndpoint(entry: WebhookEntry): WebhookEndpoint {
 }
 
 /** Label of the IngressClasses that `probe` creates in dry runs. */
-const label = "probe.gatewright.dev";
+const probeLabel = "probe.gatewright.dev";
 const namePrefix = "gatewright-probe-";
 const group = "networking.k8s.io";
 // `probe` creates IngressClasses, because they have no namespace, no defaults, and rarely a webhook.
 const resource = "ingressclasses";
-const creation = {
+const probeAttributes = {
   operation: "CREATE",
   group,
   version: "v1",
@@ -126,7 +126,7 @@ const creation = {
 /** Creates a webhook that rejects the dry runs of `probe`, to show that the webhook configuration is in effect. */
 function probeEntry(phase: Phase, token: string): object {
   return {
-    name: `${phase}.${label}`,
+    name: `${phase}.${probeLabel}`,
     admissionReviewVersions: ["v1"],
     sideEffects: "None",
     failurePolicy: "Fail",
@@ -140,7 +140,7 @@ function probeEntry(phase: Phase, token: string): object {
         scope: "Cluster",
       },
     ],
-    objectSelector: { matchLabels: { [label]: `${phase}.${token}` } },
+    objectSelector: { matchLabels: { [probeLabel]: `${phase}.${token}` } },
     // This condition fails on purpose: IngressClasses do not have this field. With `failurePolicy: Fail`, the API
     // server then rejects the request without calling the webhook, and its message contains the expression.
     // Source: `ShouldCall` in apiserver/pkg/admission/plugin/webhook/generic/webhook.go
@@ -150,10 +150,10 @@ function probeEntry(phase: Phase, token: string): object {
 
 /** Adds a match condition to a webhook, so that the API server does not call it for the dry runs of `probe`. */
 function excludeProbe(entry: WebhookEntry): WebhookEntry {
-  if (!entry.rules.some((rule) => matchesRule(rule, creation))) return entry;
+  if (!entry.rules.some((rule) => matchesRule(rule, probeAttributes))) return entry;
   const other = `request.resource.resource != '${resource}'`;
   const expression = `${other} || !request.name.startsWith('${namePrefix}')`;
-  const matchConditions = [...(entry.matchConditions ?? []), { name: label, expression }];
+  const matchConditions = [...(entry.matchConditions ?? []), { name: probeLabel, expression }];
   return { ...entry, matchConditions };
 }
 
@@ -171,11 +171,12 @@ export async function probe(
     body: {
       apiVersion: `${group}/v1`,
       kind: "IngressClass",
-      metadata: { name: `${namePrefix}${randomUUID()}`, labels: { [label]: `${phase}.${token}` } },
-      spec: { controller: `${label}/probe` },
+      metadata: { name: `${namePrefix}${randomUUID()}`, labels: { [probeLabel]: `${phase}.${token}` } },
+      spec: { controller: `${probeLabel}/probe` },
     },
   });
   const message: string = body?.message ?? "";
-  const inEffect = message.includes(token) ? true : status === 201 ? false : undefined;
-  return { inEffect, response: `${status} ${message || text}` };
+  const response = `${status} ${message || text}`;
+  if (message.includes(token)) return { inEffect: true, response };
+  return { inEffect: status === 201 ? false : undefined, response };
 }

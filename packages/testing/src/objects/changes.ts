@@ -55,6 +55,7 @@ export function applyChanges<T>(object: T, changes: readonly Change[]): T {
 
 export const setAt = <T>(object: T, path: Path, value: unknown): T => applyChanges(object, [{ path, value }]);
 
+/** Returns a copy of `parent` with a value at a path, or undefined if that leaves it without fields. */
 function put(parent: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   if (Array.isArray(parent))
@@ -80,29 +81,33 @@ export function omit<T>(object: T, path: Path): T {
 
 /** Returns a path such as `spec.containers[0].image` or `metadata.labels["example.com/team"]`. */
 export function formatPath(path: Path): string {
-  const format = (key: string | number) =>
-    typeof key === "number" ? `[${key}]` : /^[\w-]+$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
+  const format = (key: string | number) => {
+    if (typeof key === "number") return `[${key}]`;
+    return /^[\w-]+$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
+  };
   return path.map(format).join("").replace(/^\./, "");
 }
 
 /** Returns a path without indexes, such as `spec.containers.image`. It stays the same when a test case changes. */
 export const toFieldName = (path: Path): string => path.filter((key) => typeof key === "string").join(".");
 
+const MAX_SHOWN_VALUE_LENGTH = 60;
+
 /** Returns a text such as `set spec.type to LoadBalancer`. */
 export function describeChanges(changes: readonly Change[]): string {
   const describe = ({ path, value }: Change) => {
     if (value === undefined) return `remove ${formatPath(path)}`;
     const text = typeof value === "string" && /^\S+$/.test(value) ? value : JSON.stringify(value);
-    return text.length > 60 ? `change ${formatPath(path)}` : `set ${formatPath(path)} to ${text}`;
+    return text.length > MAX_SHOWN_VALUE_LENGTH ? `change ${formatPath(path)}` : `set ${formatPath(path)} to ${text}`;
   };
   return changes.map(describe).join(" and ");
 }
 
 /** The changes for which a plugin denies an object. */
 export interface Cause {
-  /** No change can be left out of these. */
+  /** A minimal set of changes that the plugin denies. */
   readonly denied: readonly [Change, ...Change[]];
-  /** With the changes that the API server requires together with `denied`. */
+  /** `denied`, plus any other changes that are needed to keep the object valid. */
   readonly changes: readonly Change[];
 }
 
@@ -131,6 +136,7 @@ export async function findCauses(
   return causes;
 }
 
+/** Drops each change that isn't `required`, as long as `isEnough` still holds for the remaining ones. */
 async function minimize(
   all: readonly Change[],
   isEnough: (changes: readonly Change[]) => Promise<boolean>,

@@ -5,7 +5,9 @@ import { applyChanges, type Change, CONTAINER_LISTS, type Fields, getAt, listCha
 
 type Resource = AdmissionRequest["resource"];
 
-/** Returns one line for bash. Arguments that are not strings are written as JSON. */
+/**
+ * Formats a kubectl command for bash, in the namespace of `object`, if any. Non-string arguments are written as JSON.
+ */
 export function kubectl(object: AdmissionObject, args: readonly unknown[], input?: object): string {
   const { namespace } = object.metadata ?? {};
   const words = [...args, ...(namespace ? ["--namespace", namespace] : [])].map(quote);
@@ -39,7 +41,7 @@ export function toEvictCommand(eviction: AdmissionObject): string {
   return kubectl({}, ["create", "--raw", `${pods}/${getName(eviction)}/eviction`, "--filename", "-"], eviction);
 }
 
-/** Returns the most usual command that turns `oldObject` into `object`. */
+/** Returns the most idiomatic command that turns `oldObject` into `object`. */
 export function toUpdateCommand(
   resource: Resource,
   oldObject: AdmissionObject,
@@ -55,7 +57,7 @@ export function toUpdateCommand(
     );
     return kubectl(object, ["set", "image", ...target, ...images]);
   }
-  // Discovery does not list the method patch for this subresource.
+  // Use a raw PUT, because discovery doesn't list the patch verb for this subresource.
   if (subResource === "finalize") {
     const { apiVersion, kind, metadata } = object;
     const path = `/api/v1/namespaces/${getName(object)}/finalize`;
@@ -65,7 +67,8 @@ export function toUpdateCommand(
   const command = ["patch", ...target, ...(subResource === undefined ? [] : ["--subresource", subResource])];
   const hasIndex = changes.some(({ path }) => path.some((key) => typeof key === "number"));
   const hasList = changes.some(({ value }) => Array.isArray(value));
-  // A strategic merge patch merges lists, and a merge patch cannot address an element.
+  // Fall back to a JSON Patch: a strategic merge patch would merge the list, and a merge patch can't address an
+  // element.
   if (hasIndex && hasList)
     return kubectl(object, [...command, "--type", "json", "--patch", jsonPatch.compare(oldObject, object)]);
   const type = hasList || isCustomGroup(resource.group) ? ["--type", "merge"] : [];
@@ -90,9 +93,9 @@ function toPatch(before: unknown, after: unknown, field = ""): unknown {
         : [{ name: container["name"], ...(toPatch(before[index], container) as Fields) }],
     );
   }
-  // Null for a whole map would also remove the labels and annotations that others have added.
-  const isMap = after === undefined && ["labels", "annotations"].includes(field);
-  if (!isRecord(before) || !(isRecord(after) || isMap)) return after ?? null;
+  // Remove labels and annotations key by key, because null for the whole map would also remove those of other clients.
+  const isRemovedMap = after === undefined && ["labels", "annotations"].includes(field);
+  if (!isRecord(before) || !(isRecord(after) || isRemovedMap)) return after ?? null;
   const keys = Object.keys({ ...before, ...(after as Fields) });
   const changed = keys.filter((key) => listChanges(before[key], getAt(after, [key])).length > 0);
   return Object.fromEntries(changed.map((key) => [key, toPatch(before[key], getAt(after, [key]), key)]));

@@ -13,7 +13,7 @@ import { applyChanges, type Change, formatPath, getAt, setAt } from "./changes.t
 import { toCollectionPath, toUpdateCommand } from "./commands.ts";
 import { REJECTED_FIELDS } from "../bypasses/containers.ts";
 import { FIELDS, type Writer } from "./fields.ts";
-import { listOmissions } from "../bypasses/unhandled-objects.ts";
+import { listOmissions } from "./omissions.ts";
 
 const WRITERS: readonly Writer[] = ["update", "scale", "resize", "ephemeralcontainers", "status", "finalize"];
 

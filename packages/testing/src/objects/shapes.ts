@@ -33,8 +33,12 @@ const OTHER_KIND = new Map<string, Shape>([
   ["metadata", { type: "ObjectMeta", form: "value", isRequired: false, empty: {} }],
 ]);
 
+/** Tells a top-level type, such as `v1 Pod`, from a nested one, such as `Container`. */
+const isTopLevel = (type: string): boolean => type.includes(" ");
+
+/** Returns the shapes of a type's fields. For a kind that isn't in `KINDS`, returns only that of `metadata`. */
 export const getShapes = (type: string): ReadonlyMap<string, Shape> =>
-  type.includes(" ") && !KINDS.has(type) ? OTHER_KIND : (getAllShapes(type) ?? new Map());
+  isTopLevel(type) && !KINDS.has(type) ? OTHER_KIND : (getAllShapes(type) ?? new Map());
 
 export const isKnownKind = ({ apiVersion, kind }: AdmissionObject): boolean => KINDS.has(`${apiVersion} ${kind}`);
 
@@ -43,7 +47,7 @@ const hasParts = (field: string, { type, form }: Shape): boolean =>
   form !== "map" &&
   field !== "status" &&
   field !== "managedFields" &&
-  !type.includes(" ") &&
+  !isTopLevel(type) &&
   getAllShapes(type) !== undefined;
 
 /** An object of a known type inside of a Kubernetes object, such as a container. */
@@ -54,7 +58,7 @@ export interface Part {
   readonly fields: Fields;
 }
 
-/** Yields each part before its children, so that the caller can add children. */
+/** Yields all parts of an object, each one before its children. */
 export function* listParts(value: unknown, type?: string, path: Path = []): Generator<Part> {
   if (Array.isArray(value)) {
     for (const [index, item] of value.entries()) yield* listParts(item, type, [...path, index]);
@@ -68,17 +72,19 @@ export function* listParts(value: unknown, type?: string, path: Path = []): Gene
   }
 }
 
-/** The variants of a suite repeat few objects, and the defaults of a Pod take longer than its review. */
-const recent = new Map<string, AdmissionObject>();
-const MAX_RECENT = 500;
+/**
+ * Caches defaulted objects, because variants reuse a few objects, and defaulting a Pod takes longer than reviewing it.
+ */
+const cache = new Map<string, AdmissionObject>();
+const MAX_CACHE_SIZE = 500;
 
 /** Returns an object as mutating webhooks get it. Do not change the result, because callers share it. */
-export function toSent(object: AdmissionObject): AdmissionObject {
+export function toDefaulted(object: AdmissionObject): AdmissionObject {
   const json = JSON.stringify(object);
-  const known = recent.get(json);
+  const known = cache.get(json);
   if (known !== undefined) return known;
   const sent = applyDefaults(JSON.parse(json) as KubernetesObject) as unknown as AdmissionObject;
-  if (recent.size === MAX_RECENT) recent.clear();
-  recent.set(json, sent);
+  if (cache.size === MAX_CACHE_SIZE) cache.clear();
+  cache.set(json, sent);
   return sent;
 }

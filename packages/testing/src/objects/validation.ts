@@ -1,28 +1,28 @@
 import { type AdmissionObject, parseQuantity } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import { CONTAINER_LISTS, type Fields, getAt, listAt } from "./changes.ts";
-import { getShapes, listParts, toSent } from "./shapes.ts";
+import { getShapes, listParts, type Part, toDefaulted } from "./shapes.ts";
 
 /** Returns, for each rule of the API server, whether the fields of a part break it. */
 type Rules = (fields: Fields) => Record<string, boolean>;
 
-const count = (fields: Fields, names: string[]) => names.filter((name) => fields[name] != null).length;
-const hasTwice = (values: unknown[]) => new Set(values).size < values.length;
+const countSet = (fields: Fields, names: string[]) => names.filter((name) => fields[name] != null).length;
+const hasDuplicates = (values: unknown[]) => new Set(values).size < values.length;
 const listValues = (list: Fields[], field: string) => list.flatMap((item) => item[field] ?? []);
 const listEntries = (map: unknown) => Object.entries(isRecord(map) ? map : {});
 const toNumber = (quantity: unknown) => parseQuantity(quantity) ?? 0;
 
 const container: Rules = (fields) => ({
   image: fields["image"] === undefined,
-  ports: hasTwice(listValues(listAt(fields, ["ports"]), "name")),
-  mounts: hasTwice(listValues(listAt(fields, ["volumeMounts"]), "mountPath")),
+  ports: hasDuplicates(listValues(listAt(fields, ["ports"]), "name")),
+  mounts: hasDuplicates(listValues(listAt(fields, ["volumeMounts"]), "mountPath")),
 });
 
-const missesTemplate = (fields: Fields, labels: unknown) =>
+const templateLacksLabels = (fields: Fields, labels: unknown) =>
   listEntries(labels).some(([key, value]) => getAt(fields, ["template", "metadata", "labels", key]) !== value);
 
 const workload: Rules = (fields) => ({
-  selector: missesTemplate(fields, getAt(fields, ["selector", "matchLabels"])),
+  selector: templateLacksLabels(fields, getAt(fields, ["selector", "matchLabels"])),
   expressions: listAt(fields, ["selector", "matchExpressions"]).some(
     ({ key }) => getAt(fields, ["template", "metadata", "labels", String(key)]) === undefined,
   ),
@@ -31,7 +31,7 @@ const workload: Rules = (fields) => ({
 });
 
 const handler: Rules = (fields) => ({
-  handler: count(fields, ["exec", "httpGet", "tcpSocket", "grpc", "sleep"]) !== 1,
+  handler: countSet(fields, ["exec", "httpGet", "tcpSocket", "grpc", "sleep"]) !== 1,
 });
 
 const profile: Rules = ({ type, localhostProfile }) => ({
@@ -39,7 +39,7 @@ const profile: Rules = ({ type, localhostProfile }) => ({
 });
 
 /**
- * The rules that connect several fields, by type. A mix of two valid objects can break them.
+ * The cross-field validation rules, by type. A mix of two valid objects can break them.
  * Source: kubernetes/pkg/apis/{core,apps,batch,networking,policy}/validation
  */
 const RULES: Readonly<Record<string, Rules>> = {
@@ -50,28 +50,28 @@ const RULES: Readonly<Record<string, Rules>> = {
   DeploymentStrategy: ({ type, rollingUpdate }) => ({ recreate: type === "Recreate" && rollingUpdate !== undefined }),
   EphemeralContainer: (fields) => ({
     ...container(fields),
-    subPath: listAt(fields, ["volumeMounts"]).some((mount) => count(mount, ["subPath", "subPathExpr"]) > 0),
+    subPath: listAt(fields, ["volumeMounts"]).some((mount) => countSet(mount, ["subPath", "subPathExpr"]) > 0),
   }),
   HorizontalPodAutoscalerSpec: ({ minReplicas, maxReplicas }) => ({ range: Number(minReplicas) > Number(maxReplicas) }),
-  IngressBackend: (fields) => ({ target: count(fields, ["service", "resource"]) !== 1 }),
-  IngressSpec: (fields) => ({ backend: count(fields, ["rules", "defaultBackend"]) === 0 }),
+  IngressBackend: (fields) => ({ target: countSet(fields, ["service", "resource"]) !== 1 }),
+  IngressSpec: (fields) => ({ backend: countSet(fields, ["rules", "defaultBackend"]) === 0 }),
   JobSpec: (fields) => ({
     ...workload(fields),
     restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always",
   }),
   LifecycleHandler: handler,
-  PodDisruptionBudgetSpec: (fields) => ({ both: count(fields, ["minAvailable", "maxUnavailable"]) > 1 }),
+  PodDisruptionBudgetSpec: (fields) => ({ both: countSet(fields, ["minAvailable", "maxUnavailable"]) > 1 }),
   PodSpec(fields) {
     const containers = CONTAINER_LISTS.flatMap((list) => listAt(fields, [list]));
     const listAll = (field: string) => containers.flatMap((item) => listAt(item, [field]));
     const volumes = listValues(listAt(fields, ["volumes"]), "name");
     const ports = listAll("ports");
     return {
-      names: hasTwice(listValues(containers, "name")) || hasTwice(volumes),
+      names: hasDuplicates(listValues(containers, "name")) || hasDuplicates(volumes),
       mounts: [...listAll("volumeMounts"), ...listAll("volumeDevices")].some(
         ({ name }) => !volumes.includes(name as string),
       ),
-      hostPorts: hasTwice(
+      hostPorts: hasDuplicates(
         listValues(
           listAt(fields, ["containers"]).flatMap((item) => listAt(item, ["ports"])),
           "hostPort",
@@ -82,14 +82,14 @@ const RULES: Readonly<Record<string, Rules>> = {
         ports.some(({ containerPort, hostPort = containerPort }) => hostPort !== containerPort),
       dnsConfig: fields["dnsPolicy"] === "None" && fields["dnsConfig"] === undefined,
       hostPID: fields["hostPID"] === true && fields["shareProcessNamespace"] === true,
-      hostUsers: fields["hostUsers"] === false && count(fields, ["hostNetwork", "hostPID", "hostIPC"]) > 0,
+      hostUsers: fields["hostUsers"] === false && countSet(fields, ["hostNetwork", "hostPID", "hostIPC"]) > 0,
     };
   },
   Probe: handler,
   ReplicaSetSpec: workload,
   ReplicationControllerSpec: (fields) => ({
     ...workload(fields),
-    selector: fields["selector"] === undefined || missesTemplate(fields, fields["selector"]),
+    selector: fields["selector"] === undefined || templateLacksLabels(fields, fields["selector"]),
   }),
   ResourceRequirements: ({ requests, limits }) => ({
     limits: listEntries(requests).some(([name, request]) => {
@@ -114,9 +114,10 @@ const RULES: Readonly<Record<string, Rules>> = {
       headless: hasNodePorts && clusterIP === "None",
       noPorts: ports.length === 0 && type !== "ExternalName" && clusterIP !== "None",
       portNames: ports.length > 1 && new Set(listValues(ports, "name")).size < ports.length,
-      portNumbers: hasTwice(ports.map(({ port, protocol }) => `${String(port)}/${String(protocol)}`)),
-      nodePorts: hasTwice(listValues(ports, "nodePort")) || (!hasNodePorts && listValues(ports, "nodePort").length > 0),
-      loadBalancer: type !== "LoadBalancer" && count(fields, ["loadBalancerSourceRanges", "loadBalancerClass"]) > 0,
+      portNumbers: hasDuplicates(ports.map(({ port, protocol }) => `${String(port)}/${String(protocol)}`)),
+      nodePorts:
+        hasDuplicates(listValues(ports, "nodePort")) || (!hasNodePorts && listValues(ports, "nodePort").length > 0),
+      loadBalancer: type !== "LoadBalancer" && countSet(fields, ["loadBalancerSourceRanges", "loadBalancerClass"]) > 0,
       trafficPolicy: !hasNodePorts && externalIPs === undefined && externalTrafficPolicy === "Local",
     };
   },
@@ -136,30 +137,44 @@ const RULES: Readonly<Record<string, Rules>> = {
   },
 };
 
-const checked = new WeakMap<AdmissionObject, string[]>();
+/** A reason why the API server rejects an object. */
+export interface Issue {
+  /** The type of the invalid part, such as `Container`. */
+  readonly type: string;
+  /** A required field is missing or is sent as null, or one of the `RULES` is broken. */
+  readonly reason: "missing" | "null" | "rule";
+  /** The name of the field or the rule. */
+  readonly name: string;
+}
 
-/** Returns names for the known reasons why the API server rejects an object. */
-export function listIssues(object: AdmissionObject): string[] {
-  const sent = toSent(object);
-  const issues =
-    checked.get(sent) ??
-    [...listParts(sent)].flatMap(({ type, fields }) => {
-      const missing = [...getShapes(type)].filter(
-        ([field, { isRequired, empty }]) => isRequired && (fields[field] == null || fields[field] === empty),
-      );
-      const broken = Object.entries(RULES[type]?.(fields) ?? {}).filter(([, isBroken]) => isBroken);
-      return [
-        ...missing.map(([field, { empty }]) => `${type} ${empty === null ? "has null as" : "lacks"} ${field}`),
-        ...broken.map(([rule]) => `${type} breaks ${rule}`),
-      ];
-    });
-  checked.set(sent, issues);
+const issueCache = new WeakMap<AdmissionObject, Issue[]>();
+
+/** Returns the known reasons why the API server rejects an object. */
+export function listIssues(object: AdmissionObject): Issue[] {
+  const sent = toDefaulted(object);
+  const issues = issueCache.get(sent) ?? [...listParts(sent)].flatMap(listPartIssues);
+  issueCache.set(sent, issues);
   return issues;
 }
 
-/** Returns a check of variants of an object. Tests often have incomplete objects, so only new errors count. */
+function listPartIssues({ type, fields }: Part): Issue[] {
+  const issues: Issue[] = [];
+  for (const [name, { isRequired, empty }] of getShapes(type)) {
+    const isUnset = fields[name] == null || fields[name] === empty;
+    if (isRequired && isUnset) issues.push({ type, reason: empty === null ? "null" : "missing", name });
+  }
+  for (const [name, isBroken] of Object.entries(RULES[type]?.(fields) ?? {})) {
+    if (isBroken) issues.push({ type, reason: "rule", name });
+  }
+  return issues;
+}
+
+/**
+ * Returns a function that validates variants of an object. Test objects are often incomplete, so only new issues count.
+ */
 export function createValidator(original: AdmissionObject): (variant: AdmissionObject) => boolean {
-  return (variant) => listIssues(variant).every((issue) => listIssues(original).includes(issue));
+  const isInOriginal = (issue: Issue) => listIssues(original).some((other) => isEqualData(other, issue));
+  return (variant) => listIssues(variant).every(isInOriginal);
 }
 
 /** Annotations of Pods that no update can change. */
@@ -175,11 +190,14 @@ export function isValidUpdate(oldObject: AdmissionObject, object: AdmissionObjec
   return (
     annotations.every((key) => !FIXED_ANNOTATIONS.test(key) || isSame("metadata", "annotations", key)) &&
     listAt(oldObject, ["spec", "tolerations"]).every((old) => tolerations.some((kept) => isEqualData(old, kept))) &&
-    isValidResize(toSent(oldObject), toSent(object))
+    isValidResize(toDefaulted(oldObject), toDefaulted(object))
   );
 }
 
-/** A resize changes only CPU and memory, removes nothing, and keeps the QoS class. In 1.33, it lowers no memory limit. */
+/**
+ * Returns whether a resize changes only CPU and memory, removes nothing, and keeps the QoS class. It also must not
+ * lower a memory limit, which Kubernetes 1.33 rejects.
+ */
 function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
   const isPermitted = listAt(oldPod, ["spec", "containers"]).every((_, index) =>
     ["requests", "limits"].every((bound) => {

@@ -18,15 +18,15 @@ export function findProblem(testCase: ListedCase, admission: AdmissionResult): P
     return { message: admission.status?.message ?? "the API server rejects the request" };
   }
   const actual = getOutcome(admission);
-  const expected = settle(getExpected(testCase), actual) as typeof actual;
+  const expected = resolveMatchers(getExpected(testCase), actual) as typeof actual;
   const differing = (Object.keys(actual) as (keyof typeof actual)[]).filter(
     (key) => !isEqualJson(actual[key], expected[key]),
   );
   if (differing.length > 0) {
-    const only = (all: object) =>
+    const pickDiffering = (all: object) =>
       Object.fromEntries(Object.entries(all).filter(([key]) => differing.includes(key as never)));
     const message = `the request was ${allowed ? "allowed" : "denied"}; mismatched: ${differing.join(", ")}`;
-    return { message, actual: only(actual), expected: only(expected) };
+    return { message, actual: pickDiffering(actual), expected: pickDiffering(expected) };
   }
   if (testCase.list !== "patches") return undefined;
   if (actual.patch.length === 0) return { message: "the object was not changed" };
@@ -43,9 +43,10 @@ function getOutcome({ status, errors: pluginErrors, patches, ...admission }: Adm
     })),
     denials: causes.map(({ message, field, reason }) => ({ message, field, reason })),
     code: status?.code,
-    // The second call has its own check.
+    // Leave out the patches of reinvocations, which the idempotency check covers.
     patch: patches.flatMap(({ patch, reinvocation }) => (reinvocation ? [] : patch)),
     warnings: admission.warnings,
+    // Cases use the plugin's own keys, so strip the `<webhook>/` prefix.
     auditAnnotations: Object.fromEntries(
       Object.entries(admission.auditAnnotations).map(([key, value]) => [key.slice(PLUGINS_WEBHOOK.length + 1), value]),
     ),
@@ -55,7 +56,7 @@ function getOutcome({ status, errors: pluginErrors, patches, ...admission }: Adm
 /** Returns what a test case expects. Undefined stands for any value. */
 function getExpected(testCase: ListedCase): Record<string, unknown> {
   const { list, warnings = [], auditAnnotations = {} } = testCase;
-  const any = {
+  const defaults = {
     errors: [],
     denials: [],
     code: undefined,
@@ -63,28 +64,28 @@ function getExpected(testCase: ListedCase): Record<string, unknown> {
     warnings,
     auditAnnotations,
   };
-  if (list === "allows") return { ...any, patch: [] };
-  if (list === "patches") return { ...any, patch: testCase.patch };
+  if (list === "allows") return { ...defaults, patch: [] };
+  if (list === "patches") return { ...defaults, patch: testCase.patch };
   const { message, code } = testCase;
-  if (list === "errors") return { ...any, errors: [{ message, code }] };
+  if (list === "errors") return { ...defaults, errors: [{ message, code }] };
   const { field, reason, messages = [{ message, field, reason }] } = testCase;
   const denials = messages.map((expected) => {
     const denial = typeof expected === "string" || expected instanceof RegExp ? { message: expected } : expected;
     return { field: undefined, reason: undefined, ...denial };
   });
-  return { ...any, denials, code };
+  return { ...defaults, denials, code };
 }
 
 /** Replaces undefined and matching patterns by the actual value, so that a diff shows only differences. */
-function settle(expected: unknown, actual: unknown): unknown {
+function resolveMatchers(expected: unknown, actual: unknown): unknown {
   if (expected === undefined) return actual;
   if (expected instanceof RegExp) {
     return typeof actual === "string" && matchesText(expected, actual) ? actual : expected;
   }
   if (typeof expected !== "object" || expected === null) return expected;
   const found = (actual ?? {}) as Record<string, unknown>;
-  if (Array.isArray(expected)) return expected.map((item, index) => settle(item, found[index]));
-  const entries = Object.entries(expected).map(([key, item]) => [key, settle(item, found[key])]);
+  if (Array.isArray(expected)) return expected.map((item, index) => resolveMatchers(item, found[index]));
+  const entries = Object.entries(expected).map(([key, item]) => [key, resolveMatchers(item, found[key])]);
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
@@ -130,9 +131,9 @@ export interface Problem {
  * Creates the error of a failed test case.
  * The message contains a diff, because `node:test` shows none.
  *
- * @param at - error whose stack shows where the case is written
+ * @param callSite - error whose stack shows where the case is written
  */
-export function getFailure(title: string | undefined, problems: readonly Problem[], at: Error): Error {
+export function createFailure(title: string | undefined, problems: readonly Problem[], callSite: Error): Error {
   const [first, ...others] = problems as [Problem, ...Problem[]];
   if (first.thrown instanceof Error) return first.thrown;
   const lines = [title === undefined ? first.message : `${title}: ${first.message}`];
@@ -140,10 +141,10 @@ export function getFailure(title: string | undefined, problems: readonly Problem
   if (first.hint !== undefined) lines.push(first.hint);
   for (const { message } of others) lines.push(`also: ${message}`);
   lines.push(...new Set(problems.flatMap(({ key }) => key ?? []).map(describeAcceptance)));
-  // Node's AssertionError has a property `diff`, which vitest uses as its own.
-  // Some versions of Node also append a second diff to the message.
+  // Imitate Node's AssertionError instead of using it: vitest mistakes its `diff` property for its own, and some
+  // versions of Node append a second diff to the message.
   const failure = new Error(lines.join("\n"));
-  const frames = (at.stack ?? "").split("\n").filter((line) => /^\s+at (?!.*\(?node:)/.test(line));
+  const frames = (callSite.stack ?? "").split("\n").filter((line) => /^\s+at (?!.*\(?node:)/.test(line));
   failure.stack = [`AssertionError: ${failure.message}`, ...frames].join("\n");
   const { actual, expected } = first;
   return Object.assign(failure, {

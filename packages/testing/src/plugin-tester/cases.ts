@@ -168,9 +168,9 @@ export type ListedCase = (
  * A case without its own configuration or cluster uses the suite's configuration or cluster.
  */
 export function listCases(suite: PluginSuite): ListedCase[] {
-  const bare = (item: AdmissionRequest | AllowCase): AllowCase => ("operation" in item ? { request: item } : item);
+  const toCase = (item: AdmissionRequest | AllowCase): AllowCase => ("operation" in item ? { request: item } : item);
   const cases: ListedCase[] = [
-    ...(suite.allows ?? []).map((item) => ({ list: "allows" as const, ...bare(item) })),
+    ...(suite.allows ?? []).map((item) => ({ list: "allows" as const, ...toCase(item) })),
     ...(suite.denies ?? []).map((item) => ({ list: "denies" as const, ...item })),
     ...(suite.patches ?? []).map((item) => ({ list: "patches" as const, ...item })),
     ...(suite.errors ?? []).map((item) => ({ list: "errors" as const, ...item })),
@@ -197,10 +197,21 @@ const suiteKeys = [
   "rejectsConfig",
   "acceptedBypasses",
 ];
-const requestKeys =
-  "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates webhook namespaceLabels".split(
-    " ",
-  );
+/** The keys that `listCases` adds to a case. */
+const internalKeys = ["list", "crdFile"];
+const requestKeys = [
+  "name",
+  "request",
+  "config",
+  "cluster",
+  "recordedReads",
+  "warnings",
+  "auditAnnotations",
+  "timeoutSeconds",
+  "podTemplates",
+  "webhook",
+  "namespaceLabels",
+];
 const ownKeys: Readonly<Record<ListedCase["list"], readonly string[]>> = {
   allows: [],
   denies: ["message", "field", "reason", "messages", "code"],
@@ -213,7 +224,7 @@ const ownKeys: Readonly<Record<ListedCase["list"], readonly string[]>> = {
  *
  * @throws TypeError for an unknown key, such as a misspelled list
  */
-export function expectSuite(suite: PluginSuite): void {
+export function assertKnownSuiteKeys(suite: PluginSuite): void {
   const unknown = Object.keys(suite).find((key) => !suiteKeys.includes(key));
   if (unknown === undefined) return;
   throw new TypeError(`unknown key "${unknown}" in the suite; known keys: ${suiteKeys.join(", ")}`);
@@ -222,9 +233,9 @@ export function expectSuite(suite: PluginSuite): void {
 /** Returns an error message if a field of a test case is missing or unknown, otherwise undefined. */
 export function validateCase(testCase: ListedCase): string | undefined {
   const known = [...requestKeys, ...ownKeys[testCase.list]];
-  const unknown = Object.keys(testCase).find((key) => key !== "crdFile" && !known.includes(key));
+  const unknown = Object.keys(testCase).find((key) => !internalKeys.includes(key) && !known.includes(key));
   if (unknown !== undefined) {
-    return `unknown key "${unknown}" of a case in ${testCase.list}; known keys: ${known.slice(1).join(", ")}`;
+    return `unknown key "${unknown}" of a case in ${testCase.list}; known keys: ${known.join(", ")}`;
   }
   const { list, request } = testCase;
   if (request?.operation === undefined) return "a case needs a request: request: creates(pod)";
@@ -239,7 +250,12 @@ export function validateCase(testCase: ListedCase): string | undefined {
 }
 
 /** Returns why the API server rejects a request, whatever the plugin returns. Such a case proves nothing. */
-export function findImpossible({ operation, subResource, object, oldObject }: AdmissionRequest): string | undefined {
+export function explainImpossibleRequest({
+  operation,
+  subResource,
+  object,
+  oldObject,
+}: AdmissionRequest): string | undefined {
   if (object === null) return undefined;
   const isChanged = (...path: string[]) => !isEqualJson(getPath(object, ...path), getPath(oldObject, ...path));
   if (operation === "UPDATE") {
@@ -268,10 +284,10 @@ export function describeRequest(request: AdmissionRequest | undefined): string {
   const { operation, resource, subResource, namespace, userInfo, dryRun } = request;
   const object: AdmissionObject | null = request.object ?? request.oldObject;
   const { name, generateName } = object?.metadata ?? {};
-  const of = [namespace, request.name ?? name ?? generateName].filter(Boolean);
-  // The namespace of a Namespace is its own name.
-  const place = of[0] === of[1] ? of[1] : of.join("/");
-  const what = [resource.resource, subResource].filter(Boolean).join("/");
-  const by = userInfo.username === "alice" ? "" : ` by ${userInfo.username}`;
-  return `${operation} ${what} ${place}${by}${dryRun ? ", dry run" : ""}`;
+  const names = [namespace, request.name ?? name ?? generateName].filter(Boolean);
+  // A request for a Namespace has its name as the namespace too, so print it only once.
+  const target = names[0] === names[1] ? names[1] : names.join("/");
+  const resourcePath = [resource.resource, subResource].filter(Boolean).join("/");
+  const byUser = userInfo.username === "alice" ? "" : ` by ${userInfo.username}`;
+  return `${operation} ${resourcePath} ${target}${byUser}${dryRun ? ", dry run" : ""}`;
 }

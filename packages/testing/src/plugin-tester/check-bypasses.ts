@@ -2,11 +2,11 @@ import type { AdmissionRequest } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isStored } from "@gatewright/core/k8s";
 import { findBypasses, hasPair } from "../bypasses/find-bypasses.ts";
 import { findUnhandledObjects } from "../bypasses/unhandled-objects.ts";
-import { type Finding, type Attempt, vary } from "../bypasses/attempt.ts";
+import { type Finding, type Attempt, buildVariant } from "../bypasses/attempt.ts";
 import { describeAcceptance } from "./accepted-findings.ts";
-import { findImpossible, type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
+import { explainImpossibleRequest, type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
 import type { AnyFactory } from "./run-plugin.ts";
-import { createAttemptRunner, hasSameSettings } from "./run-attempt.ts";
+import { AttemptRunner, hasSameSettings } from "./run-attempt.ts";
 
 /** The result of a test that sends variants of the cases. */
 interface Check {
@@ -36,13 +36,13 @@ const NO_VARIANTS = {
   message: "tried nothing: add a case with a whole object that has optional fields",
 };
 
-/** Tries other ways to the states that a suite denies. */
+/** Searches for other ways to reach the states that a suite denies. */
 export async function checkBypasses(factory: AnyFactory, suite: PluginSuite): Promise<Check> {
   const cases = listUsableCases(suite);
   const allowed = cases.filter(({ list }) => list === "allows" || list === "patches").map(({ request }) => request);
   const denied = cases.filter(deniesWrite);
   let unpaired = denied.length;
-  const search = await collect(factory, denied, async (attempt, testCase) => {
+  const search = await runSearch(factory, denied, async (attempt, testCase) => {
     if (await hasPair(attempt, allowed)) unpaired--;
     return findBypasses({ ...attempt, intended: listIntended(cases, testCase) }, allowed);
   });
@@ -55,22 +55,23 @@ export async function checkBypasses(factory: AnyFactory, suite: PluginSuite): Pr
   };
 }
 
-/** Sends objects that authors forget. */
+/** Searches for objects that make the plugin throw, such as those without an optional field. */
 export async function checkUnhandledObjects(factory: AnyFactory, suite: PluginSuite): Promise<Check> {
-  // The command for a CREATE is the shortest.
+  // Sort CREATE before DELETE and UPDATE, because its findings have the shortest commands.
   const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
   const errors = listCases(suite).filter((testCase) => testCase.list === "errors" && !validateCase(testCase));
   const requests = [...cases, ...errors].map(({ request }) => request);
   const tried = new Map<string, Set<string>>();
-  const search = await collect(factory, cases, (attempt, testCase) => {
+  const search = await runSearch(factory, cases, (attempt, testCase) => {
     // Cases with the same result probably run the same code, so each field is removed in only one of them.
     const branch = JSON.stringify([
       testCase.list,
       testCase.config,
       testCase.list === "denies" && String(testCase.message),
     ]);
-    tried.set(branch, tried.get(branch) ?? new Set());
-    return findUnhandledObjects(attempt, tried.get(branch) as Set<string>, requests);
+    const triedFields = tried.get(branch) ?? new Set<string>();
+    tried.set(branch, triedFields);
+    return findUnhandledObjects(attempt, triedFields, requests);
   });
   const check = { headline: "throws for an object that the API server can send", ...summarize(search, cases) };
   // The tester removes no fields from most subresources, so another case wouldn't help.
@@ -82,7 +83,8 @@ function summarize(
   { findings, variants, unknownResources }: Search,
   cases: readonly ListedCase[],
 ): Omit<Check, "headline"> {
-  const counts = [...Map.groupBy(variants.values(), (way) => way)].map(([way, { length }]) => `${length} × ${way}`);
+  const byLabel = Map.groupBy(variants.values(), (label) => label);
+  const counts = [...byLabel].map(([label, { length }]) => `${length} × ${label}`);
   const needsSchema = cases
     .flatMap(({ request }) => Object.keys({ ...request.object, ...request.oldObject }))
     .some((field) => !["apiVersion", "kind", "metadata"].includes(field));
@@ -95,11 +97,14 @@ function summarize(
   return { findings: [...findings.values()], tried: `tried ${counts.join(", ") || "nothing"}`, gaps };
 }
 
-/** Reviewing a Pod template only gives early feedback: the plugin reviews each Pod again. */
+/**
+ * Returns the valid cases from which variants can be derived. Cases with `podTemplates` are left out: that review only
+ * gives early feedback, and the plugin reviews each Pod again.
+ */
 function listUsableCases(suite: PluginSuite): ListedCase[] {
   return listCases(suite).filter(
     (testCase) =>
-      (validateCase(testCase) ?? findImpossible(testCase.request)) === undefined &&
+      (validateCase(testCase) ?? explainImpossibleRequest(testCase.request)) === undefined &&
       testCase.list !== "errors" &&
       (testCase.podTemplates ?? "off") === "off",
   );
@@ -116,27 +121,27 @@ function listIntended(cases: readonly ListedCase[], denied: ListedCase): Attempt
 interface Search {
   /** The first finding for each key, and for each line that throws. */
   readonly findings: Map<string, Finding>;
-  /** The way of each request that is not a case itself, such as `UPDATE pods/status`, by its content. */
+  /** A label such as `UPDATE pods/status` for each variant that was sent, keyed by the variant's content. */
   readonly variants: Map<string, string>;
   /** The custom resources whose definitions were needed, but are missing. */
   readonly unknownResources: Set<string>;
 }
 
-async function collect(
+async function runSearch(
   factory: AnyFactory,
   cases: readonly ListedCase[],
   find: (attempt: Attempt, testCase: ListedCase) => Promise<Finding[]>,
 ): Promise<Search> {
   const findings = new Map<string, Finding>();
   const search: Search = { findings, variants: new Map(), unknownResources: new Set() };
-  const runner = createAttemptRunner(factory);
+  const runner = new AttemptRunner(factory);
   try {
     for (const testCase of cases) {
       const attempt = await runner.open(testCase);
       if (attempt === undefined) continue;
       for (const finding of await find(observe({ ...attempt, found: findings, intended: [] }, search), testCase)) {
         const isKnown = [...findings.values()].some(
-          ({ key, place }) => key === finding.key || (place !== undefined && place === finding.place),
+          ({ key, error }) => key === finding.key || (error !== undefined && error === finding.error),
         );
         if (!isKnown)
           findings.set(finding.key, { permissions: `create ${testCase.request.resource.resource}`, ...finding });
@@ -153,7 +158,7 @@ function observe(attempt: Attempt, { variants, unknownResources }: Search): Atte
   const getContent = ({ operation, subResource, object, oldObject }: AdmissionRequest) =>
     JSON.stringify([operation, subResource, object, oldObject]);
   const { operation, subResource, object, oldObject, resource } = attempt.request;
-  const own = getContent(vary(attempt.request, { operation, subResource, object, oldObject }));
+  const own = getContent(buildVariant(attempt.request, { operation, subResource, object, oldObject }));
   const record = (request: AdmissionRequest) => {
     const content = getContent(request);
     const path = [request.resource.resource, request.subResource].filter(Boolean).join("/");
@@ -175,10 +180,10 @@ function observe(attempt: Attempt, { variants, unknownResources }: Search): Atte
 }
 
 /** Prints the notes, and returns the message of the failure, if there is one. */
-export function report(headline: string, findings: readonly Finding[]): string | undefined {
-  const { open = [], notes = [] } = Object.groupBy(findings, ({ isNote }) => (isNote ? "notes" : "open"));
+export function reportFindings(headline: string, findings: readonly Finding[]): string | undefined {
+  const { failures = [], notes = [] } = Object.groupBy(findings, ({ isNote }) => (isNote ? "notes" : "failures"));
   for (const note of notes) console.warn(`Note, which does not fail the test: ${headline}\n${format(note)}`);
-  return open.length > 0 ? `${headline}\n${open.map(format).join("\n\n")}` : undefined;
+  return failures.length > 0 ? `${headline}\n${failures.map(format).join("\n\n")}` : undefined;
 }
 
 function format({ key, story, commands, permissions, advice }: Finding): string {

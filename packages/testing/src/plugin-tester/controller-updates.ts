@@ -21,8 +21,9 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
   // The job controller removes finalizers from Pods that are not being deleted.
   // The garbage collector removes finalizers only from objects that are being deleted.
   const deleted = object.kind === "Pod" ? {} : { deletionTimestamp: "2026-01-01T00:00:00Z" };
-  const [finalizers, status] = [["example.com/finalizer"], { observedGeneration: 2 }];
-  const facts = {
+  const finalizers = ["example.com/finalizer"];
+  const status = { observedGeneration: 2 };
+  const options = {
     namespace,
     resource: resource.resource,
     dryRun: true,
@@ -33,14 +34,14 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
     "removes a finalizer": updates(
       withMetadata({ ...deleted, finalizers }),
       withMetadata({ ...deleted, finalizers: [] }),
-      facts,
+      options,
     ),
-    "changes the status": updates(stored, { ...stored, status }, { ...facts, subResource: "status" }),
+    "changes the status": updates(stored, { ...stored, status }, { ...options, subResource: "status" }),
     ...(isWorkload && {
       "adds an annotation": updates(
         stored,
         withMetadata({ annotations: { ...annotations, "example.com/seen": "true" } }),
-        facts,
+        options,
       ),
     }),
   };
@@ -73,16 +74,20 @@ export async function checkUpdates(
     if (allowed) problems.push(...checkImmutable(updateTrace, ` in an update that only ${change}`));
     else problems.push({ key: `controller ${change}`, message, hint: DENIAL_ADVICE });
   }
+  // Keep only the first problem for each key.
   return problems.filter(({ key }, index) => problems.findIndex((other) => other.key === key) === index);
 }
 
 function checkImmutable({ sent, mutated, result }: Trace, when: string): Problem[] {
   return listImmutableChanges(sent, { ...result, object: mutated }).map((path) => ({
-    key: `immutable ${path
-      .slice(1)
-      .replaceAll(/\/\d+\b/g, "")
-      .replaceAll("/", ".")}`,
+    key: `immutable ${pointerToFieldName(path)}`,
     message: `the plugin changed ${path}${when}, but this field is immutable, so the API server rejects the update`,
     hint: MUTATION_ADVICE,
   }));
+}
+
+/** Converts `/spec/containers/0/image` to `spec.containers.image`. */
+function pointerToFieldName(pointer: string): string {
+  const withoutIndexes = pointer.slice(1).replaceAll(/\/\d+\b/g, "");
+  return withoutIndexes.replaceAll("/", ".");
 }

@@ -34,7 +34,7 @@ export function resolveResource(request: AdmissionRequest, crdFile: string | URL
   const definition = readDefinitions(crdFile).find(
     ({ spec }) =>
       getPath(spec, "group") === resource.group &&
-      // The object of a subresource can have another kind, such as Scale.
+      // Match by plural if the object belongs to another group, as the Scale of a subresource does.
       (kind.group === resource.group
         ? getPath(spec, "names", "kind") === kind.kind
         : getPath(spec, "names", "plural") === resource.resource),
@@ -52,7 +52,7 @@ export function resolveResource(request: AdmissionRequest, crdFile: string | URL
   return resolved;
 }
 
-/** Every case reads the file several times, and a CRD bundle can have megabytes of YAML. */
+/** Caches the last file, because every case reads it several times, and a CRD bundle can have megabytes of YAML. */
 let lastParsed: { text: string; definitions: KubernetesObject[] } | undefined;
 
 function readDefinitions(crdFile: string | URL): KubernetesObject[] {

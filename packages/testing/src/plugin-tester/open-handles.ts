@@ -2,30 +2,31 @@ import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { setImmediate, setTimeout } from "node:timers/promises";
 import { describeError } from "@gatewright/core/diagnostics";
 
-/** Maximum milliseconds to wait for work that a plugin has left behind, and for the end of its timers and sockets. */
-const PATIENCE_MS = 500;
+/** How long to wait for a plugin's unawaited work to finish, and for its timers and sockets to close. */
+const GRACE_PERIOD_MS = 500;
+const POLL_INTERVAL_MS = 10;
 
 /** The timers, sockets and servers that a plugin's `setup` opens. */
 export interface SetupResources {
-  /** Runs `setup`, and records the resources that it opens, also later. */
+  /** Runs `setup`, and records the resources that it opens, including asynchronously. */
   record<T>(setup: () => T): T;
   /**
-   * Waits until all of them are closed, but at most `PATIENCE_MS`. Then stops recording.
+   * Waits until all of them are closed, but at most `GRACE_PERIOD_MS`. Then stops recording.
    *
    * @returns the resources that are still open, such as `Timeout (plugins/team.ts:12:5)`
    */
-  listOpen(): Promise<string[]>;
+  finish(): Promise<string[]>;
 }
 
 /**
- * Records resources by the code that opens them. The process can have others, such as the connections of a server that
- * belongs to the test.
+ * Tracks only the resources that are opened in the async context of `setup`. The process can have others, such as the
+ * connections of a server that belongs to the test.
  */
 export function trackSetup(): SetupResources {
   const inSetup = new AsyncLocalStorage<true>();
   const opened = new Map<number, { resource: { hasRef(): boolean }; at: Error }>();
   const init = (id: number, type: string, _trigger: number, resource: object): void => {
-    // Only such resources can keep a process running.
+    // Only resources with `hasRef` can keep a process running.
     if (inSetup.getStore() === undefined || !("hasRef" in resource)) return;
     const at = new Error(type);
     Error.captureStackTrace(at, init);
@@ -37,32 +38,34 @@ export function trackSetup(): SetupResources {
       hook.enable();
       return inSetup.run(true, setup);
     },
-    async listOpen() {
-      const isOpen = () => [...opened.values()].filter(({ resource }) => resource.hasRef());
-      const end = performance.now() + PATIENCE_MS;
-      while (isOpen().length > 0 && performance.now() < end) await setTimeout(10);
+    async finish() {
+      const listReferenced = () => [...opened.values()].filter(({ resource }) => resource.hasRef());
+      const end = performance.now() + GRACE_PERIOD_MS;
+      while (listReferenced().length > 0 && performance.now() < end) await setTimeout(POLL_INTERVAL_MS);
       hook.disable();
-      return isOpen().map(({ at }) => describeError(at));
+      return listReferenced().map(({ at }) => describeError(at));
     },
   };
 }
 
 /**
- * Waits for promises without `await`, so that their errors are recorded, but at most 50 times 10 ms. On a busy machine,
- * this takes longer than `PATIENCE_MS`.
+ * Waits for unawaited promises, so that their errors are recorded. The limit is a number of polls instead of a
+ * deadline, so a busy machine gets longer than `GRACE_PERIOD_MS`.
  *
+ * @param before - the result of `listActive` before the plugin ran
  * @param needsError - returns whether an error is still missing that could explain a wrong result
  */
 export async function waitForLateWork(before: readonly string[], needsError: () => boolean): Promise<void> {
   await setImmediate();
   await setImmediate();
-  // Something else in the process can end meanwhile, so the number alone does not show that the plugin's work has ended.
+  // The count alone isn't reliable, because an unrelated resource can close meanwhile, so also ask `needsError`.
   const isWorking = () => listActive().length > before.length || needsError();
-  for (let count = 0; count < 50 && isWorking(); count++) await setTimeout(10);
+  for (let count = 0; count < GRACE_PERIOD_MS / POLL_INTERVAL_MS && isWorking(); count++)
+    await setTimeout(POLL_INTERVAL_MS);
 }
 
 /** Returns the types of all timers, sockets and other resources that keep the process running. */
 export function listActive(): string[] {
-  // The test runner opens its output at the first write.
+  // Ignore the terminal, which the test runner opens lazily on its first write.
   return process.getActiveResourcesInfo().filter((type) => type !== "TTYWrap");
 }

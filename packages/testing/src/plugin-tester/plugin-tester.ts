@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import type { ConfigInput, ConfigSchema, PluginFactory, StandardConfigSchema } from "@gatewright/core";
 import {
   describeRequest,
-  expectSuite,
-  findImpossible,
+  assertKnownSuiteKeys,
+  explainImpossibleRequest,
   type ListedCase,
   listCases,
   validateCase,
@@ -11,8 +11,8 @@ import {
   type RejectedConfigCase,
 } from "./cases.ts";
 import { checkAccepted, describeAcceptance } from "./accepted-findings.ts";
-import { getFailure, type Problem } from "./assertions.ts";
-import { checkBypasses, checkUnhandledObjects, deniesWrite, report } from "./check-bypasses.ts";
+import { createFailure, type Problem } from "./assertions.ts";
+import { checkBypasses, checkUnhandledObjects, deniesWrite, reportFindings } from "./check-bypasses.ts";
 import type { AnyFactory } from "./run-plugin.ts";
 import { runRejectedConfig, runCase } from "./run-case.ts";
 import { type Describe, endTest, findTestFramework, type It, type TestContext } from "./test-framework.ts";
@@ -62,91 +62,125 @@ export interface PluginTester {
 export const PluginTester: PluginTester = {
   describe: undefined,
   it: undefined,
-  run(...given: [string, unknown, unknown] | [unknown, unknown]) {
-    const [plugin, suite] = given.slice(-2) as [PluginFactory, PluginSuite];
+  run(...args: [string, unknown, unknown] | [unknown, unknown]) {
+    const [plugin, suite] = args.slice(-2) as [PluginFactory, PluginSuite];
     if (typeof plugin !== "function" || typeof plugin.definition !== "object") {
       throw new TypeError(
         "PluginTester.run() expects the factory that definePlugin() returns, not a plugin instance: run(plugin, { allows, denies, … })",
       );
     }
-    const title = given.length === 3 ? given[0] : plugin.definition.name;
-    expectSuite(suite);
+    const title = args.length === 3 ? args[0] : plugin.definition.name;
+    assertKnownSuiteKeys(suite);
     // Failures of the cases show the stack of this call, which declares the suite.
-    const at = new Error(title);
-    Error.captureStackTrace(at, PluginTester.run);
-    declare(title, plugin, suite, at);
+    const callSite = new Error(title);
+    Error.captureStackTrace(callSite, PluginTester.run);
+    new SuiteRunner(title, plugin, suite, callSite).declareTests();
   },
 };
 
-interface Declared {
+interface CaseTest {
   list: string;
   title: string;
   run: () => Promise<Problem[]>;
 }
 
-function declare(title: string, factory: AnyFactory, suite: PluginSuite, at: Error): void {
-  const { describe, it } = findTestFramework(PluginTester);
-  const tests = [...requestTests(factory, suite), ...configTests(factory, suite)];
-  const failed = new Set<string>();
-  const accepted = suite.acceptedBypasses ?? {};
-  const reported = new Set<string>();
-  const omitAccepted = <T extends { key?: string }>(findings: readonly T[]): T[] => {
-    for (const { key } of findings) if (key !== undefined) reported.add(key);
-    return findings.filter(({ key }) => key === undefined || !Object.hasOwn(accepted, key));
-  };
-  const pending = new Set<unknown>();
-  const test = ({ list, title: name, run }: Declared): void => {
-    pending.add(run);
-    it(name, async () => {
-      const problems = omitAccepted(await run());
-      pending.delete(run);
-      if (problems.length === 0) return;
-      // These tests have no variants.
-      if (!["suite", "rejectsConfig", "errors"].includes(list)) failed.add(`${list} "${name}"`);
-      throw getFailure(`${title}, ${list} "${name}"`, problems, at);
-    });
-  };
-  describe(title, () => {
-    for (const [list, members] of Object.entries(Object.groupBy(tests, ({ list }) => list))) {
-      describe(list, () => members?.forEach(test));
-    }
-    test({ list: "suite", title: "has cases of both kinds", run: async () => balance(suite) });
-    // These tests come last, so that their requests cannot affect a case.
-    describe("variants", () => {
-      const checks = {
-        ...(listCases(suite).some(deniesWrite) && { "tries known bypasses": checkBypasses }),
-        "tries missing fields": checkUnhandledObjects,
-      };
-      for (const [name, check] of Object.entries(checks)) {
-        pending.add(check);
-        // With a named parameter, mocha and Jest would wait for a callback.
-        it(name, async function (this: TestContext | undefined, ...[context]: TestContext[]) {
-          const { headline, findings, tried, gaps } = await check(factory, suite);
-          const [gap] = omitAccepted(gaps).map(({ key, message }) => `${message}. ${describeAcceptance(key)}`);
-          const failure = report(`${title} ${headline}`, omitAccepted(findings));
-          pending.delete(check);
-          if (failure !== undefined) throw getFailure(undefined, [{ message: failure }], at);
-          const [first] = failed;
-          const skipped = first === undefined ? gap : `the case ${first} has failed: fix it first`;
-          await endTest(context ?? this, skipped ?? tried, skipped !== undefined);
-        });
+/** The lists whose tests have no variants, so that a failure in them doesn't skip the variant tests. */
+const LISTS_WITHOUT_VARIANTS = ["suite", "rejectsConfig", "errors"];
+
+/** Declares the tests of one suite, and tracks the results that its later tests depend on. */
+class SuiteRunner {
+  readonly #framework = findTestFramework(PluginTester);
+  readonly #title: string;
+  readonly #factory: AnyFactory;
+  readonly #suite: PluginSuite;
+  readonly #callSite: Error;
+  readonly #accepted: Readonly<Record<string, string>>;
+  /** The keys of all findings so far, including accepted ones. */
+  readonly #reportedKeys = new Set<string>();
+  readonly #failedCases = new Set<string>();
+  /** The functions of the tests that haven't completed, for example because a filter excludes them. */
+  readonly #pending = new Set<unknown>();
+
+  constructor(title: string, factory: AnyFactory, suite: PluginSuite, callSite: Error) {
+    this.#title = title;
+    this.#factory = factory;
+    this.#suite = suite;
+    this.#callSite = callSite;
+    this.#accepted = suite.acceptedBypasses ?? {};
+  }
+
+  declareTests(): void {
+    const { describe } = this.#framework;
+    const suite = this.#suite;
+    const tests = [...listRequestTests(this.#factory, suite), ...listConfigTests(this.#factory, suite)];
+    describe(this.#title, () => {
+      for (const [list, members] of Map.groupBy(tests, ({ list }) => list)) {
+        describe(list, () => members.forEach((test) => this.#declareCase(test)));
       }
-    });
-    if (Object.keys(accepted).length === 0) return;
-    // Without its own group, mocha would run this test first.
-    describe("acceptedBypasses", () => {
-      it("has a finding and a reason for each entry", async function (this: TestContext | undefined, ...[
-        context,
-      ]: TestContext[]) {
-        if (pending.size + failed.size > 0) return endTest(context ?? this, "another test failed or didn't run", true);
-        const message = checkAccepted(accepted, reported).join("\n");
-        if (message !== "") throw getFailure(title, [{ message }], at);
+      this.#declareCase({ list: "suite", title: "has cases of both kinds", run: async () => checkCoverage(suite) });
+      // These tests come last, so that their requests cannot affect a case.
+      describe("variants", () => {
+        if (listCases(suite).some(deniesWrite)) this.#declareVariants("tries known bypasses", checkBypasses);
+        this.#declareVariants("tries missing fields", checkUnhandledObjects);
       });
+      if (Object.keys(this.#accepted).length === 0) return;
+      // Without its own group, mocha would run this test first.
+      describe("acceptedBypasses", () => this.#declareAcceptedCheck());
     });
-  });
+  }
+
+  #declareCase({ list, title, run }: CaseTest): void {
+    const { it } = this.#framework;
+    this.#pending.add(run);
+    it(title, async () => {
+      const problems = this.#recordFindings(await run());
+      this.#pending.delete(run);
+      if (problems.length === 0) return;
+      if (!LISTS_WITHOUT_VARIANTS.includes(list)) this.#failedCases.add(`${list} "${title}"`);
+      throw createFailure(`${this.#title}, ${list} "${title}"`, problems, this.#callSite);
+    });
+  }
+
+  #declareVariants(title: string, check: typeof checkBypasses): void {
+    this.#pending.add(check);
+    this.#declareWithContext(title, async (context) => {
+      const { headline, findings, tried, gaps } = await check(this.#factory, this.#suite);
+      const [gap] = this.#recordFindings(gaps).map(({ key, message }) => `${message}. ${describeAcceptance(key)}`);
+      const failure = reportFindings(`${this.#title} ${headline}`, this.#recordFindings(findings));
+      this.#pending.delete(check);
+      if (failure !== undefined) throw createFailure(undefined, [{ message: failure }], this.#callSite);
+      const [failedCase] = this.#failedCases;
+      const skipReason = failedCase === undefined ? gap : `the case ${failedCase} has failed: fix it first`;
+      await endTest(context, skipReason ?? tried, { isSkipped: skipReason !== undefined });
+    });
+  }
+
+  #declareAcceptedCheck(): void {
+    this.#declareWithContext("has a finding and a reason for each entry", async (context) => {
+      if (this.#pending.size > 0 || this.#failedCases.size > 0) {
+        return endTest(context, "another test failed or didn't run", { isSkipped: true });
+      }
+      const message = checkAccepted(this.#accepted, this.#reportedKeys).join("\n");
+      if (message !== "") throw createFailure(this.#title, [{ message }], this.#callSite);
+    });
+  }
+
+  #declareWithContext(title: string, body: (context: TestContext | undefined) => Promise<void>): void {
+    const { it } = this.#framework;
+    // Use a rest parameter, because mocha and Jest would treat a named one as a `done` callback.
+    it(title, async function (this: TestContext | undefined, ...[context]: TestContext[]) {
+      await body(context ?? this);
+    });
+  }
+
+  /** Records the keys of findings, and returns the findings that the suite doesn't accept. */
+  #recordFindings<T extends { key?: string }>(findings: readonly T[]): T[] {
+    for (const { key } of findings) if (key !== undefined) this.#reportedKeys.add(key);
+    return findings.filter(({ key }) => key === undefined || !Object.hasOwn(this.#accepted, key));
+  }
 }
 
-function requestTests(factory: AnyFactory, suite: PluginSuite): Declared[] {
+function listRequestTests(factory: AnyFactory, suite: PluginSuite): CaseTest[] {
   const cases = listCases(suite);
   const counts = new Map<string, number>();
   /** Numbers a repeated title, such as that of the second update of one object. */
@@ -161,11 +195,11 @@ function requestTests(factory: AnyFactory, suite: PluginSuite): Declared[] {
     list: testCase.list,
     title: getTitle(testCase),
     run: async () => {
-      const twin = cases.slice(0, index).find((earlier) => isSame(earlier, testCase));
-      const wrong = validateCase(testCase);
-      if (wrong !== undefined) return [{ message: wrong }];
-      const problems = twin === undefined ? [] : [duplicate(twin)];
-      const impossible = findImpossible(testCase.request);
+      const duplicate = cases.slice(0, index).find((earlier) => isSame(earlier, testCase));
+      const validationError = validateCase(testCase);
+      if (validationError !== undefined) return [{ message: validationError }];
+      const problems = duplicate === undefined ? [] : [toDuplicateProblem(duplicate)];
+      const impossible = explainImpossibleRequest(testCase.request);
       if (impossible)
         problems.push({ key: "impossible request", message: `no API server accepts this request: ${impossible}` });
       return [...problems, ...(await runCase(factory, testCase))];
@@ -173,19 +207,19 @@ function requestTests(factory: AnyFactory, suite: PluginSuite): Declared[] {
   }));
 }
 
-function configTests(factory: AnyFactory, { rejectsConfig = [], cluster }: PluginSuite): Declared[] {
+function listConfigTests(factory: AnyFactory, { rejectsConfig = [], cluster }: PluginSuite): CaseTest[] {
   return rejectsConfig.map((testCase: RejectedConfigCase, index) => ({
     list: "rejectsConfig",
     title: testCase.name ?? JSON.stringify(testCase.config),
     run: async () => {
-      const twin = rejectsConfig.slice(0, index).find(({ config }) => isEqualJson(config, testCase.config));
-      const problems = twin ? [{ key: "duplicate case", message: "two cases have the same configuration" }] : [];
+      const duplicate = rejectsConfig.slice(0, index).find(({ config }) => isEqualJson(config, testCase.config));
+      const problems = duplicate ? [{ key: "duplicate case", message: "two cases have the same configuration" }] : [];
       return [...problems, ...(await runRejectedConfig(factory, testCase, cluster))];
     },
   }));
 }
 
-/** Each case is compared with all earlier ones, so its content is copied only once. */
+/** Caches the normalized content of each case, because a case is compared with all earlier ones. */
 const contents = new WeakMap<ListedCase, unknown>();
 
 function isSame(a: ListedCase, b: ListedCase): boolean {
@@ -198,7 +232,7 @@ function isSame(a: ListedCase, b: ListedCase): boolean {
   return a.cluster === b.cluster && isDeepStrictEqual(getContent(a), getContent(b));
 }
 
-function duplicate({ list, name, request }: ListedCase): Problem {
+function toDuplicateProblem({ list, name, request }: ListedCase): Problem {
   const which = `${list} "${name ?? describeRequest(request)}"`;
   return { key: "duplicate case", message: `two cases have the same request and configuration: ${which}` };
 }
@@ -207,14 +241,19 @@ function duplicate({ list, name, request }: ListedCase): Problem {
  * Checks that a test suite has a case under `allows`, and a case with a denial, a patch, a warning or an annotation.
  * Otherwise, a plugin that always denies or never does anything could pass.
  */
-function balance(suite: PluginSuite): Problem[] {
+function checkCoverage(suite: PluginSuite): Problem[] {
   const cases = listCases(suite);
-  const does = (testCase: ListedCase): boolean =>
+  const expectsEffect = (testCase: ListedCase): boolean =>
     testCase.list === "denies" ||
     testCase.list === "patches" ||
     (testCase.warnings ?? []).length > 0 ||
     Object.keys(testCase.auditAnnotations ?? {}).length > 0;
-  const noAllowed = { key: "no allowed case", message: "no case is allowed: add a case to allows" };
-  const noDenied = { key: "no denied case", message: "no case is denied or changed: add a case to denies or patches" };
-  return [...(cases.some(({ list }) => list === "allows") ? [] : [noAllowed]), ...(cases.some(does) ? [] : [noDenied])];
+  const problems: Problem[] = [];
+  if (!cases.some(({ list }) => list === "allows")) {
+    problems.push({ key: "no allowed case", message: "no case is allowed: add a case to allows" });
+  }
+  if (!cases.some(expectsEffect)) {
+    problems.push({ key: "no denied case", message: "no case is denied or changed: add a case to denies or patches" });
+  }
+  return problems;
 }

@@ -1,8 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import type { AdmissionObject, ClusterConnection, ClusterSource, KubernetesObject } from "@gatewright/core";
+import type {
+  AdmissionObject,
+  AdmissionRequest,
+  ClusterConnection,
+  ClusterSource,
+  KubernetesObject,
+} from "@gatewright/core";
 import { getAttributes, matchesRule, resourceKey } from "@gatewright/core/k8s";
 import { createPipeline, type PipelineOptions, wrapReads } from "@gatewright/core/review";
-import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, traceRequest } from "../admission/admit.ts";
+import { type AdmissionResult, openCluster, PLUGINS_WEBHOOK, traceRequest } from "../admission/admit.ts";
 import { withSchemaDefaults } from "../admission/defaults.ts";
 import { toRecord } from "../admission/result.ts";
 import { sendRequest } from "../admission/send-request.ts";
@@ -12,73 +18,83 @@ import { loadDefinition } from "./definitions.ts";
 import { type AnyFactory, playBack } from "./run-plugin.ts";
 import { collectErrors } from "./uncaught-errors.ts";
 
-/** Sends the variants of test cases to their own instance of a plugin, so that they do not affect the cases. */
-export interface AttemptRunner {
-  /** Returns undefined if the plugin fails to start, which the test case reports. Stops the previous attempt. */
-  open(testCase: ListedCase): Promise<Omit<Attempt, "found" | "intended"> | undefined>;
-  close(): Promise<void>;
-}
-
 /** Returns whether the plugin runs with the same configuration, cluster and webhook in two cases. */
 export function hasSameSettings(a: ListedCase, b: ListedCase): boolean {
   const keys = ["config", "cluster", "webhook", "namespaceLabels", "recordedReads", "timeoutSeconds"] as const;
   return keys.every((key) => isDeepStrictEqual(a[key], b[key]));
 }
 
-/** Variants are dry runs. So consecutive cases with the same settings can share an instance and its results. */
-export function createAttemptRunner(factory: AnyFactory): AttemptRunner {
-  const results = new Map<string, AdmissionResult>();
-  let previous: ListedCase | undefined;
-  // Only one instance runs at a time, because its `setup` can need a fixed port.
-  let running: { instance: Instance; stored: AdmissionObject | undefined } | undefined;
-  const close = async () => {
-    const { instance } = running ?? {};
-    running = undefined;
-    await instance?.close();
-  };
-  // The caches of a plugin are filled at its start.
-  const getInstance = async (testCase: ListedCase, stored?: AdmissionObject): Promise<Instance> => {
-    if (running === undefined || !isDeepStrictEqual(running.stored, stored)) {
-      await close();
-      running = { instance: await start(factory, testCase, stored), stored };
-    }
-    return running.instance;
-  };
-  return {
-    close,
-    async open(testCase) {
-      const { request, config } = testCase;
-      if (previous === undefined || !canShareInstance(previous, testCase)) {
-        await close();
-        results.clear();
-        previous = undefined;
-        if ((await getInstance(testCase).catch(() => undefined)) === undefined) return undefined;
+/**
+ * Sends the variants of test cases to a separate instance of a plugin, so that they don't affect the cases. Variants
+ * are dry runs, so consecutive cases with the same settings share an instance and its results.
+ */
+export class AttemptRunner {
+  readonly #factory: AnyFactory;
+  readonly #results = new Map<string, AdmissionResult>();
+  #previous: ListedCase | undefined;
+  /** Only one instance runs at a time, because its `setup` may need a fixed port. */
+  #running: { instance: Instance; stored: AdmissionObject | undefined } | undefined;
+
+  constructor(factory: AnyFactory) {
+    this.#factory = factory;
+  }
+
+  /** Replaces the previous attempt. Returns undefined if the plugin fails to start, which the test case reports. */
+  async open(testCase: ListedCase): Promise<Omit<Attempt, "found" | "intended"> | undefined> {
+    const { request, config } = testCase;
+    if (this.#previous === undefined || !canShareInstance(this.#previous, testCase)) {
+      await this.close();
+      this.#results.clear();
+      this.#previous = undefined;
+      try {
+        await this.#ensureInstance(testCase);
+      } catch {
+        return undefined;
       }
-      previous = testCase;
-      const { reads = {}, validate } = factory(config).definition;
-      const canReadObject =
-        typeof reads === "function" || Object.hasOwn(reads, resourceKey(request.resource, request.resource.version));
-      let definition: Promise<KubernetesObject | undefined> | undefined;
-      return {
-        request,
-        hasValidator: validate !== undefined,
-        selects: (sent) => running?.instance.selects(sent) === true,
-        async send(sent, object) {
-          const stored = canReadObject ? object : undefined;
-          const key = JSON.stringify([{ ...sent, uid: "" }, stored]);
-          const result = results.get(key) ?? (await (await getInstance(testCase, stored)).send(sent));
-          results.set(key, result);
-          return result;
-        },
-        sendToMutators: async (sent) => (await getInstance(testCase)).sendToMutators(sent),
-        findDefinition: () => (definition ??= loadDefinition(testCase)),
-      };
-    },
-  };
+    }
+    this.#previous = testCase;
+    const { reads = {}, validate } = this.#factory(config).definition;
+    const canReadObject =
+      typeof reads === "function" || Object.hasOwn(reads, resourceKey(request.resource, request.resource.version));
+    let definition: Promise<KubernetesObject | undefined> | undefined;
+    return {
+      request,
+      hasValidator: validate !== undefined,
+      selects: (variant) => this.#running?.instance.selects(variant) === true,
+      send: (variant, stored) => this.#send(testCase, variant, canReadObject ? stored : undefined),
+      sendToMutators: async (variant) => (await this.#ensureInstance(testCase)).sendToMutators(variant),
+      findDefinition: () => (definition ??= loadDefinition(testCase)),
+    };
+  }
+
+  async close(): Promise<void> {
+    const instance = this.#running?.instance;
+    this.#running = undefined;
+    await instance?.close();
+  }
+
+  async #send(testCase: ListedCase, variant: AdmissionRequest, stored?: AdmissionObject): Promise<AdmissionResult> {
+    const key = JSON.stringify([{ ...variant, uid: "" }, stored]);
+    const cached = this.#results.get(key);
+    if (cached !== undefined) return cached;
+    const instance = await this.#ensureInstance(testCase, stored);
+    const result = await instance.send(variant);
+    this.#results.set(key, result);
+    return result;
+  }
+
+  /** Restarts the plugin whenever `stored` changes, because its caches are filled at startup. */
+  async #ensureInstance(testCase: ListedCase, stored?: AdmissionObject): Promise<Instance> {
+    if (this.#running === undefined || !isDeepStrictEqual(this.#running.stored, stored)) {
+      await this.close();
+      this.#running = { instance: await startInstance(this.#factory, testCase, stored), stored };
+    }
+    return this.#running.instance;
+  }
 }
 
 function canShareInstance(a: ListedCase, b: ListedCase): boolean {
-  // `openNamespace` creates or reads the namespace of the request only for these settings.
+  // `openCluster` creates or reads the namespace of the request only for these settings.
   const usesNamespace = a.namespaceLabels !== undefined || a.webhook?.namespaceSelector !== undefined;
   return (
     hasSameSettings(a, b) &&
@@ -91,18 +107,18 @@ interface Instance extends Pick<Attempt, "selects" | "send" | "sendToMutators"> 
   close(): Promise<void>;
 }
 
-async function start(factory: AnyFactory, testCase: ListedCase, stored?: AdmissionObject): Promise<Instance> {
+async function startInstance(factory: AnyFactory, testCase: ListedCase, stored?: AdmissionObject): Promise<Instance> {
   const { request, config, webhook, timeoutSeconds } = testCase;
   const observer: NonNullable<PipelineOptions["observer"]> = {
     aroundHandler: ({ context }, next) =>
       next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
-    // The case itself reports promises without `await`.
+    // Discard uncaught errors, because the case's own test reports them.
     createErrorHandler: collectErrors(() => {}),
   };
   const entry = { plugin: factory(config), ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
   const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates: "off" as const, plugins: [entry] } };
   const definition = await loadDefinition(testCase);
-  const { cluster: source, namespaceLabels, close } = await openNamespace(webhooks, request, testCase);
+  const { cluster: source, namespaceLabels, close } = await openCluster(webhooks, request, testCase);
   const key = resourceKey(request.resource, request.resource.version);
   const cluster = stored === undefined ? source : addObject(source, key, stored as unknown as KubernetesObject);
   const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false, watchdog: true }).catch(
@@ -116,7 +132,7 @@ async function start(factory: AnyFactory, testCase: ListedCase, stored?: Admissi
       [...pipeline.reviewers.values()].some(({ endpoint }) =>
         endpoint.rules.some((rule) => matchesRule(rule, getAttributes(variant))),
       ),
-    // A variant has the built-in defaults already, and can have `null` in a field on purpose.
+    // Apply only the CRD's defaults: a variant already has the built-in ones, and may contain `null` on purpose.
     async send(variant) {
       const sent = withSchemaDefaults(variant, definition);
       return (await traceRequest(pipeline, variant, { namespaceLabels, sent })).result;
@@ -126,7 +142,7 @@ async function start(factory: AnyFactory, testCase: ListedCase, stored?: Admissi
       return toRecord((await sendRequest(pipeline, "mutate", sent, namespaceLabels)).responses).errors;
     },
     async close() {
-      // The case itself reports an error of the plugin's `close`.
+      // Ignore an error from the plugin's `close`, because the case's own test reports it.
       await pipeline.close().catch(() => {});
       await close();
     },

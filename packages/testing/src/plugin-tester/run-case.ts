@@ -6,7 +6,8 @@ import { PLUGINS_WEBHOOK, type SkippedWebhook } from "../admission/admit.ts";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { findProblem, matchesText, type Problem } from "./assertions.ts";
 import { describeRequest, type ListedCase, type RejectedConfigCase } from "./cases.ts";
-import { type AnyFactory, getMessage, type PluginRun, runPlugin } from "./run-plugin.ts";
+import { getMessage } from "./plugin-monitor.ts";
+import { type AnyFactory, type PluginRun, runPlugin } from "./run-plugin.ts";
 
 /**
  * Runs one test case of a plugin, as a dry run and as a real request.
@@ -16,31 +17,31 @@ import { type AnyFactory, getMessage, type PluginRun, runPlugin } from "./run-pl
  */
 export async function runCase(factory: AnyFactory, testCase: ListedCase): Promise<Problem[]> {
   const dryRunFirst = testCase.request.dryRun !== true;
-  let ran: PluginRun;
+  let run: PluginRun;
   try {
-    ran = await runPlugin(factory, testCase, { dryRunFirst, isFirstRun: true });
+    run = await runPlugin(factory, testCase, { dryRunFirst, isFirstRun: true });
   } catch (error) {
     return [{ message: `the case could not run: ${getMessage(error)}` }];
   }
   const unsent: Problem[] = [];
-  const excluded = ran.real.skipped.find(({ field }) => field !== "rules");
+  const excluded = run.real.skipped.find(({ field }) => field !== "rules");
   // `exemptUsernames` is the plugin's own way to allow a request.
   const isExempt = testCase.list === "allows" && excluded?.excludedBy === "gatewright-not-exempt-users";
   // The plugin did not receive the request, so the result says nothing about the plugin.
-  if (!ran.covered && !isExempt) {
+  if (!run.covered && !isExempt) {
     const problem = excluded
-      ? notSent(testCase, excluded, ran.ownNamespace)
-      : notCovered(factory(testCase.config), testCase, ran.real.status?.message);
+      ? explainExclusion(testCase, excluded, run.ownNamespace)
+      : explainNotCalled(factory(testCase.config), testCase, run.real.status?.message);
     // Only an allowed case can pass without the plugin.
     if (testCase.list !== "allows") return [problem];
     unsent.push({ ...problem, key: "request not sent" });
   }
-  const wrong = await findResultProblems(factory, testCase, ran);
-  const explained = wrong.map((problem) => ({ ...problem, hint: ran.hint }));
-  return [...unsent, ...ran.uncaught, ...explained, ...ran.others];
+  const mismatches = await findResultProblems(factory, testCase, run);
+  const explained = mismatches.map((problem) => ({ ...problem, hint: run.hint }));
+  return [...unsent, ...run.uncaught, ...explained, ...run.others];
 }
 
-function notSent(testCase: ListedCase, skipped: SkippedWebhook, ownNamespace: string): Problem {
+function explainExclusion(testCase: ListedCase, skipped: SkippedWebhook, ownNamespace: string): Problem {
   const advice = findAdvice(testCase, skipped, ownNamespace);
   return {
     message: `the API server would not send ${describeRequest(testCase.request)} to the plugin: ${skipped.reason}${advice ? `; ${advice}` : ""}`,
@@ -53,8 +54,9 @@ function findAdvice(
   ownNamespace: string,
 ): string | undefined {
   const isByNamespace = excludedBy === NAME_LABEL || excludedBy === "gatewright-not-system-namespaces";
-  const ofNamespace = request.namespace === ownNamespace ? "own-namespace" : NAMESPACES.get(request.namespace ?? "");
-  const exclusion = isByNamespace ? ofNamespace : CONDITIONS.get(excludedBy);
+  const namespaceExclusion =
+    request.namespace === ownNamespace ? "own-namespace" : EXCLUSIONS_BY_NAMESPACE.get(request.namespace ?? "");
+  const exclusion = isByNamespace ? namespaceExclusion : EXCLUSIONS_BY_CONDITION.get(excludedBy);
   if (exclusion !== undefined && !webhook?.disableDefaultExclusions?.includes(exclusion)) {
     return `this is a default exclusion; if your server disables it, set webhook: { disableDefaultExclusions: ["${exclusion}"] }`;
   }
@@ -62,13 +64,13 @@ function findAdvice(
 }
 
 /** The values of `disableDefaultExclusions`, by the excluded namespace. */
-const NAMESPACES = new Map<string, DefaultExclusion>([
+const EXCLUSIONS_BY_NAMESPACE = new Map<string, DefaultExclusion>([
   ["kube-system", "kube-system"],
   ["kube-node-lease", "kube-system"],
 ]);
 
 /** The values of `disableDefaultExclusions`, by the name of the match condition. */
-const CONDITIONS = new Map<string, DefaultExclusion>([
+const EXCLUSIONS_BY_CONDITION = new Map<string, DefaultExclusion>([
   ["gatewright-not-kubelets", "nodes"],
   ["gatewright-not-ended-pods", "nodes"],
   ["gatewright-not-nodes", "nodes"],
@@ -78,7 +80,11 @@ const CONDITIONS = new Map<string, DefaultExclusion>([
 ]);
 
 /** @param rejection - the message of the API server, if it rejects the request without a call */
-function notCovered({ definition, config }: Plugin, { request }: ListedCase, rejection: string | undefined): Problem {
+function explainNotCalled(
+  { definition, config }: Plugin,
+  { request }: ListedCase,
+  rejection: string | undefined,
+): Problem {
   if (rejection !== undefined)
     return { message: `a match condition failed, so the plugin was not called: ${rejection}` };
   if (definition.mutate === undefined && definition.validate === undefined) {
@@ -136,7 +142,7 @@ export async function runRejectedConfig(
 ): Promise<Problem[]> {
   const issues = await getConfigErrors(factory, config, cluster);
   if (issues === undefined) return [{ message: "the configuration was accepted" }];
-  // `checkConfig` can throw a message with several lines, which are several errors.
+  // Also match the joined issues, because a multi-line error from `checkConfig` is split into one issue per line.
   const thrown = issues.map(({ pointer: at, message: text }) => (at ? `${at}: ${text}` : text));
   const found = [...issues, { pointer: "", message: thrown.join("\n") }].some(
     (issue) => matchesText(message, issue.message) && (pointer === undefined || pointer === issue.pointer),
@@ -167,18 +173,17 @@ async function getConfigErrors(
     return undefined;
   } catch (error) {
     if (error instanceof ConfigurationError) {
-      // Removes the prefix /webhooks/<webhook>/plugins/0/config.
-      return error.issues.map((issue) => ({
-        pointer: issue.pointer
-          .split("/")
-          .slice(6)
-          .map((key) => `/${key}`)
-          .join(""),
-        message: issue.message,
-      }));
+      return error.issues.map(({ pointer, message }) => ({ pointer: toConfigPointer(pointer), message }));
     }
     const { cause } = error as Error;
     const setupError = error instanceof GatewrightError && cause instanceof Error ? cause : error;
     return [{ pointer: "", message: (setupError as Error).message }];
   }
+}
+
+/** Makes a JSON Pointer into the pipeline's options relative to the plugin's configuration. */
+function toConfigPointer(pointer: string): string {
+  const prefix = `/webhooks/${PLUGINS_WEBHOOK}/plugins/0/config`;
+  const keys = pointer.split("/").slice(prefix.split("/").length);
+  return keys.map((key) => `/${key}`).join("");
 }

@@ -1,9 +1,9 @@
 import { setImmediate } from "node:timers/promises";
-import { type AdmissionRequest, definePlugin, type Plugin } from "@gatewright/core";
+import type { AdmissionRequest, Plugin } from "@gatewright/core";
 import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/review";
 import { applyFieldDefaults } from "@gatewright/simulator";
 import jsonPatch from "fast-json-patch";
-import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, type Trace, traceRequest } from "../admission/admit.ts";
+import { type AdmissionResult, openCluster, PLUGINS_WEBHOOK, type Trace, traceRequest } from "../admission/admit.ts";
 import { isEqualJson } from "../admission/json.ts";
 import { toDryRun } from "../admission/requests.ts";
 import { getRejection } from "../admission/result.ts";
@@ -12,8 +12,8 @@ import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
 import { checkUpdates } from "./controller-updates.ts";
 import { loadDefinition } from "./definitions.ts";
-import { listActive, type SetupResources, trackSetup, waitForLateWork } from "./open-handles.ts";
-import { collectErrors } from "./uncaught-errors.ts";
+import { listActive, waitForLateWork } from "./open-handles.ts";
+import { getMessage, PluginMonitor } from "./plugin-monitor.ts";
 
 export type AnyFactory = (config?: unknown) => Plugin;
 
@@ -25,13 +25,22 @@ export interface PluginRun {
   /** Whether a hook of the plugin got the request. */
   covered: boolean;
   ownNamespace: string;
-  /** The reason of a wrong result, if the reason is a step of the API server that the case does not show. */
+  /** Explains a wrong result that is caused by a step of the API server, such as defaulting or reinvocation. */
   hint: string | undefined;
-  /** Promises without `await` and other errors that the plugin did not catch. They can be the reason of a wrong result. */
+  /** Unawaited work and uncaught errors, which can explain a wrong result. */
   uncaught: readonly Problem[];
   /** Bugs that only show in other requests, or when the plugin is closed. */
   others: readonly Problem[];
 }
+
+interface RunOptions {
+  /** Whether to send the request as a dry run before the real one. */
+  dryRunFirst: boolean;
+  /** Whether to look for the cause of a wrong result, which a repeated run of the same case can skip. */
+  isFirstRun?: boolean;
+}
+
+type Send = (written: AdmissionRequest, sent?: AdmissionRequest) => Promise<Trace>;
 
 /**
  * Runs a test case with a new instance of the plugin, so that test cases do not affect each other.
@@ -41,95 +50,71 @@ export interface PluginRun {
 export async function runPlugin(
   factory: AnyFactory,
   testCase: ListedCase,
-  { dryRunFirst, isFirstRun = false }: { dryRunFirst: boolean; isFirstRun?: boolean },
+  { dryRunFirst, isFirstRun = false }: RunOptions,
 ): Promise<PluginRun> {
-  const { list, request, config, timeoutSeconds, podTemplates = "off" } = testCase;
-  const { webhook } = testCase;
-  const others: Problem[] = [];
-  // A handler can repeat the same violation for each container, and runs several times.
-  const uncaught = new Set<string>();
-  let reviews = 0;
-  let shared: Problem | undefined;
-  let onUncaught = (error: unknown): void => void uncaught.add(describeUncaught(error));
-  const observer: NonNullable<PipelineOptions["observer"]> = {
-    aroundHandler: ({ context }, next) =>
-      next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
-    sharedValueAdded(path) {
-      const message = `the mutator adds the same value at ${path} in each review, so data can leak from one object to another; add a copy with clone() from @gatewright/core`;
-      shared ??= { key: "shared value", message };
-    },
-    handlerEnded: () => void reviews++,
-    callAfterEnd: (_plugin, method, _request, hasTimedOut) =>
-      void uncaught.add(
-        hasTimedOut
-          ? `${method}() was called after the review had timed out`
-          : `${method}() was called after the review had finished: await every promise`,
-      ),
-    createErrorHandler: collectErrors((error) => onUncaught(error)),
-  };
+  const { list, request } = testCase;
   const definition = await loadDefinition(testCase);
-  const resources = trackSetup();
-  const plugin = observePlugin(factory(config), resources, (error) =>
-    others.push({ key: "close error", message: `close() threw: ${getMessage(error)}` }),
-  );
-  const entry = { plugin, ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
-  const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates, plugins: [entry] } };
-  const { cluster, namespaceLabels, close } = await openNamespace(webhooks, request, testCase);
-  const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false, watchdog: true }).catch(
-    async (error: unknown) => {
-      await close();
-      await resources.listOpen();
-      throw error;
-    },
-  );
-  // A test runner starts the timeout of a test only after the test has returned its promise.
+  const monitor = new PluginMonitor(factory(testCase.config));
+  const { pipeline, namespaceLabels, closeCluster } = await startPipeline(monitor, testCase);
+  // Yield first, so that the baseline includes the test's timeout, which starts only after the test returns its
+  // promise.
   await setImmediate();
-  const active = listActive();
-  const send = (written: AdmissionRequest, sent?: AdmissionRequest) =>
-    traceRequest(pipeline, written, { namespaceLabels, definition, sent });
-  let ran: Pick<PluginRun, "dry" | "real" | "covered" | "hint">;
+  const baseline = listActive();
+  const send: Send = (written, sent) => traceRequest(pipeline, written, { namespaceLabels, definition, sent });
+  const others: Problem[] = [];
+  let run: Pick<PluginRun, "dry" | "real" | "covered" | "hint">;
   try {
     const dry = dryRunFirst ? await send(toDryRun(request)) : undefined;
-    // After a second timeout, the test runner's own timeout would hide the name of the plugin.
+    // Don't wait for a second timeout, or the test runner's own timeout would hide the name of the plugin.
     const trace = dry !== undefined && hasTimeout(dry) ? dry : await send(request);
     const real = trace.result;
-    ran = { dry: dry?.result, real, covered: reviews > 0, hint: undefined };
+    run = { dry: dry?.result, real, covered: monitor.wasCalled, hint: undefined };
+
     if (real.allowed && real.patches.length > 0) {
       const again = await sendRequest(pipeline, "mutate", { ...trace.sent, object: trace.mutated }, namespaceLabels);
       others.push(...checkSecondCall(again.responses).map((problem) => ({ ...problem, key: "reinvocation" })));
     }
-    if (list === "denies" || list === "patches") {
-      // If the API server rejects the change, the updates would fail for the same reason.
-      if (real.allowed || list === "denies") others.push(...(await checkUpdates(send, request, trace)));
+    // Skip a patch that was rejected, because the updates would fail for the same reason.
+    if (list === "denies" || (list === "patches" && real.allowed)) {
+      others.push(...(await checkUpdates(send, request, trace)));
     }
-    const isExpected = findProblem(testCase, real) === undefined;
-    if (isFirstRun && !isExpected && ran.covered && !hasTimeout(trace)) {
-      const reinvoked = trace.responses.filter(({ reinvocation, effect }) => reinvocation && effect === "rejected");
-      ran.hint = checkSecondCall(reinvoked)[0]?.message ?? (await findDecidingDefault(testCase, trace.sent, send));
-    }
-    // Late calls can be the reason of a wrong result. Further runs need not find them again.
-    const isWrong = isFirstRun && real.errors.length === 0 && !isExpected;
-    await waitForLateWork(active, () => isWrong && uncaught.size === 0);
+
+    const needsExplanation = findProblem(testCase, real) !== undefined && isFirstRun;
+    if (needsExplanation && run.covered && !hasTimeout(trace)) run.hint = await findHint(testCase, trace, send);
+    // Keep waiting while no error explains a wrong result, because a late call could be the cause.
+    await waitForLateWork(baseline, () => needsExplanation && real.errors.length === 0 && !monitor.hasUncaught);
   } finally {
     await pipeline.close();
-    await close();
+    await closeCluster();
   }
-  if (shared !== undefined) others.push(shared);
-  const open = (await resources.listOpen()).join(", ");
-  if (open !== "") {
-    const message = `still open after close(): ${open}; close everything that setup() opened`;
-    others.push({ key: "open handles", message });
+  others.push(...(await monitor.finish()));
+  return { ...run, ownNamespace: getOwnNamespace(pipeline), uncaught: monitor.takeUncaught(), others };
+}
+
+async function startPipeline(monitor: PluginMonitor, testCase: ListedCase) {
+  const { request, webhook, timeoutSeconds, podTemplates = "off" } = testCase;
+  const observer: NonNullable<PipelineOptions["observer"]> = {
+    ...monitor.createObserver(),
+    aroundHandler: ({ context }, next) =>
+      next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
+  };
+  const entry = { plugin: monitor.plugin, ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
+  const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates, plugins: [entry] } };
+  const { cluster, namespaceLabels, close: closeCluster } = await openCluster(webhooks, request, testCase);
+  try {
+    const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false, watchdog: true });
+    return { pipeline, namespaceLabels, closeCluster };
+  } catch (error) {
+    await closeCluster();
+    await monitor.finish();
+    throw error;
   }
-  onUncaught = (error) => {
-    const { name } = plugin;
-    console.error(`plugin "${name}" threw an uncaught error after its test had finished:`, error);
-  };
-  return {
-    ...ran,
-    ownNamespace: getOwnNamespace(pipeline),
-    uncaught: [...uncaught].map((message) => ({ key: "unawaited work", message })),
-    others,
-  };
+}
+
+/** Explains a wrong result that is caused by a reinvocation or by a default value. */
+async function findHint(testCase: ListedCase, { responses, sent }: Trace, send: Send): Promise<string | undefined> {
+  const reinvoked = responses.filter(({ reinvocation, effect }) => reinvocation && effect === "rejected");
+  return checkSecondCall(reinvoked)[0]?.message ?? findDecidingDefault(testCase, sent, send);
 }
 
 const hasTimeout = ({ result }: Trace) => result.errors.some(({ code }) => code === "GW_PLUGIN_TIMEOUT");
@@ -148,7 +133,7 @@ function checkSecondCall(responses: readonly WebhookResult[]): Problem[] {
       const denial = response?.status?.message;
       return [{ message: `a second call to mutate denied the changed object: ${denial}; ${rule}. ${advice}` }];
     }
-    // The API server drops an empty map, for example, so a mutator can add it again.
+    // Compare after defaulting, so that a mutator may re-add something that the API server drops, such as an empty map.
     if (patch.length > 0 && !isEqualJson(before, applyFieldDefaults(after as never))) {
       return [{ message: `a second call to mutate changed the object again; ${rule}`, actual: patch, expected: [] }];
     }
@@ -160,13 +145,16 @@ function checkSecondCall(responses: readonly WebhookResult[]): Problem[] {
 async function findDecidingDefault(
   testCase: ListedCase,
   sent: AdmissionRequest,
-  send: (written: AdmissionRequest, sent: AdmissionRequest) => Promise<Trace>,
+  send: Send,
 ): Promise<string | undefined> {
   const request = toDryRun(testCase.request);
   const defaults = jsonPatch.compare(request.object ?? {}, sent.object ?? {});
   const passes = async (count: number) => {
-    const object = request.object && jsonPatch.applyPatch(request.object, defaults.slice(0, count), false, false);
-    const { result } = await send(request, { ...request, object: object && object.newDocument });
+    const object =
+      request.object &&
+      jsonPatch.applyPatch(request.object, defaults.slice(0, count), /* validate */ false, /* mutate */ false)
+        .newDocument;
+    const { result } = await send(request, { ...request, object });
     return findProblem(testCase, result) === undefined;
   };
   if (defaults.length === 0 || !(await passes(0))) return undefined;
@@ -190,40 +178,4 @@ export function playBack(
     (recorded) => JSON.stringify([recorded.method, recorded.args]) === JSON.stringify([method, args]),
   );
   return found === undefined ? read() : Promise.resolve(toFrozenData(found.result));
-}
-
-function describeUncaught(error: unknown): string {
-  const { cause } = (error ?? {}) as { cause?: unknown };
-  // The message of `fetch` is only "fetch failed".
-  const reason = cause === undefined ? "" : `: ${getMessage(cause)}`;
-  return (
-    `the plugin threw an uncaught error: ${getMessage(error)}${reason}; await every promise or add .catch(), ` +
-    "and listen for the error event of sockets and other event emitters"
-  );
-}
-
-export function getMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
-/** Returns a plugin that records the resources of its `setup`, and reports the errors of its `close`. */
-function observePlugin(plugin: Plugin, resources: SetupResources, onCloseError: (error: unknown) => void): Plugin {
-  // The definition of a plugin can be invalid.
-  const { setup, close } = plugin.definition ?? {};
-  const observed = definePlugin({
-    ...plugin.definition,
-    ...(typeof setup === "function" && {
-      setup: (context: never) => resources.record(() => setup(context)),
-    }),
-    ...(typeof close === "function" && {
-      async close(state: unknown) {
-        try {
-          await close(state);
-        } catch (error) {
-          onCloseError(error);
-        }
-      },
-    }),
-  } as never) as unknown as AnyFactory;
-  return observed(plugin.config);
 }

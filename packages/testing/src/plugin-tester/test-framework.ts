@@ -12,21 +12,26 @@ export interface TestFramework {
 /** The parts of a running test that mocha passes as `this`, and that `node:test` and vitest pass as an argument. */
 export interface TestContext {
   skip?(reason?: string): void;
-  /** Of mocha. */
+  /** Only in mocha. */
   test?: { title: string };
-  /** Of `node:test`. */
+  /** Only in `node:test`. */
   diagnostic?(text: string): void;
-  /** Of vitest. */
+  /** Only in vitest. */
   annotate?(text: string): Promise<unknown>;
 }
 
 /** Shows a text with the result of the running test, and can mark this test as skipped. */
-export async function endTest(context: TestContext | undefined, text: string, isSkipped: boolean): Promise<void> {
+export async function endTest(
+  context: TestContext | undefined,
+  text: string,
+  { isSkipped }: { isSkipped: boolean },
+): Promise<void> {
   if (context?.skip === undefined) {
     // Jest has no API to skip a running test.
     if (isSkipped) console.warn(`PluginTester skipped a test, although it's reported as passed: ${text}`);
     return;
   }
+  // mocha has no API for annotations, so append the text to the title.
   if (context.test !== undefined && context.diagnostic === undefined) context.test.title += ` (${text})`;
   if (isSkipped) return context.skip(text);
   context.diagnostic?.(text);
@@ -34,13 +39,14 @@ export async function endTest(context: TestContext | undefined, text: string, is
 }
 
 /**
- * Returns the functions `describe` and `it`: from `set`, otherwise the global functions, otherwise from `node:test`.
+ * Returns the functions `describe` and `it`: from `overrides`, otherwise the global functions, otherwise from
+ * `node:test`.
  *
  * @throws Error in vitest without globals, because vitest ignores tests of `node:test`
  */
-export function findTestFramework(set: { describe: Describe | undefined; it: It | undefined }): TestFramework {
-  if (set.describe !== undefined && set.it !== undefined) {
-    return { describe: set.describe, it: set.it };
+export function findTestFramework(overrides: { describe: Describe | undefined; it: It | undefined }): TestFramework {
+  if (overrides.describe !== undefined && overrides.it !== undefined) {
+    return { describe: overrides.describe, it: overrides.it };
   }
   const { describe, it } = globalThis as Partial<TestFramework>;
   if (typeof describe === "function" && typeof it === "function") return { describe, it };

@@ -13,10 +13,11 @@ export function collectErrors(onError: (error: unknown) => void): () => typeof o
   if (!isIntercepting) {
     isIntercepting = true;
     const { emit } = process;
-    // Test runners have their own listeners for these events, which would also get the error.
+    // Patch `emit` instead of adding a listener, so that the test runner's own listeners don't get the error.
     process.emit = function (this: NodeJS.Process, event: string, ...args: unknown[]): boolean {
       const isError = event === "unhandledRejection" || event === "uncaughtException";
-      const { onError: report, uid } = (isError && currentCode.getStore()) || {};
+      const origin = isError ? currentCode.getStore() : undefined;
+      const { onError: report, uid } = origin ?? {};
       if (report === undefined || !collectors.has(report))
         return Reflect.apply(emit, this, [event, ...args]) as boolean;
       report(args[0], uid);
