@@ -20,7 +20,7 @@ function checkWith(toHub: Convert, fromHub: Convert, v1: object, v2 = v1): () =>
 }
 
 describe("assertRoundTrip(conversion, samples)", () => {
-  it("accepts a conversion that loses nothing", () => assertRoundTrip(widgets, samples));
+  it("accepts a lossless conversion", () => assertRoundTrip(widgets, samples));
 
   it("names a lost field for each version that loses it", () => {
     const sample = widget("v2", { scale: { replicas: 1, max: 5 } }, "big");
@@ -36,7 +36,7 @@ describe("assertRoundTrip(conversion, samples)", () => {
     );
   });
 
-  it("names an annotation that the way back leaves behind", () => {
+  it("reports an annotation that is left over after the round trip", () => {
     const v1: VersionConverter = {
       toHub: (object) => object,
       fromHub: (object) => ({ ...object, metadata: { annotations: { "example.com/max": "5" } } }),
@@ -53,12 +53,13 @@ describe("assertRoundTrip(conversion, samples)", () => {
     );
   });
 
-  describe("for objects without some fields", () => {
+  describe("with partial objects", () => {
     const same = (object: Any) => object;
     const check = (toHub: Convert) => checkWith(toHub, same, { size: 1, ports: [{ name: "a" }] });
     const read = (get: Convert) => check((object) => (void get(object), object));
 
-    it("accepts functions that expect no field", () => read(({ spec }) => spec?.ports?.[0]?.name?.length)());
+    it("accepts converters that tolerate any missing field", () =>
+      read(({ spec }) => spec?.ports?.[0]?.name?.length)());
 
     const issues: [string, Convert][] = [
       ["without spec", ({ spec }) => spec.size],
@@ -75,7 +76,7 @@ describe("assertRoundTrip(conversion, samples)", () => {
       });
     }
 
-    it("finds a missing field that becomes a text", () => {
+    it("reports a missing field that is converted to the string 'undefined'", () => {
       const toHub: Convert = (object) => ({ ...object, spec: { size: String(object.spec?.size) } });
       const fromHub: Convert = (object) => ({ ...object, spec: { size: Number(object.spec?.size ?? 0) } });
       expect(checkWith(toHub, fromHub, { size: 1 }, { size: "1" })).to.throw(

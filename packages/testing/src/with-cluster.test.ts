@@ -69,7 +69,7 @@ describe("PluginTester.run(plugin, { cluster })", () => {
         config: { label: "warm" },
       },
       {
-        name: "a request with a cluster of its own",
+        name: "a request with a per-case cluster",
         request: creates(configMap("ice")),
         cluster: () => createFakeCluster({ objects: [namespace("ice")] }),
       },

@@ -110,7 +110,7 @@ const readTests: Record<string, ClusterTest> = {
     ok((await cluster.username()).length > 0);
     match(cluster.namespace, /^[a-z0-9][-a-z0-9]*$/);
   },
-  "fails with the signal's reason after an abort of a call": async (cluster, namespace) => {
+  "rejects an aborted call with the signal's reason": async (cluster, namespace) => {
     const reason = new Error("enough");
     const signal = AbortSignal.abort(reason);
     await rejects(cluster.list(CONFIGS, { namespace, signal }), reason);
@@ -227,7 +227,7 @@ const watchTests: Record<string, ClusterTest> = {
     deepEqual(await collectEvents(cluster, 2, later), ["MODIFIED a", "DELETED before"]);
     deepEqual(await collectEvents(cluster, 1, { ...later, name: "before" }), ["DELETED before"]);
   },
-  "watches objects by their labels, also when the labels change": async (cluster, namespace) => {
+  "watches objects by their labels, including when the labels change": async (cluster, namespace) => {
     const labelled = (name: string, labels: Record<string, string>) => configMap(namespace, name, {}, { labels });
     await cluster.create(CONFIGS, labelled("a", { team: namespace }), writer);
     const { resourceVersion } = await cluster.list(CONFIGS);
@@ -241,7 +241,7 @@ const watchTests: Record<string, ClusterTest> = {
   "fails to watch with 410 if the resourceVersion is too old": async (cluster) => {
     await expectRejection(collectEvents(cluster, 1, { resourceVersion: "1" }), 410, "Expired");
   },
-  "ends a watch after an abort with the signal's reason, and in close()": async (cluster) => {
+  "stops a watch when its signal aborts or the connection closes": async (cluster) => {
     const { resourceVersion } = await cluster.list(CONFIGS);
     const reason = new Error("enough");
     const controller = new AbortController();

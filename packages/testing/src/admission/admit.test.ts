@@ -132,7 +132,7 @@ describe("admit(webhooks, request, options)", () => {
     expect([object?.metadata?.labels, errors]).to.deep.equal([undefined, []]);
   });
 
-  it("allows or rejects a request after an error of a plugin, as failurePolicy says", async () => {
+  it("allows or rejects a request after a plugin error, according to failurePolicy", async () => {
     const send = (failurePolicy: NonNullable<WebhookOptions["failurePolicy"]>) =>
       admit({ "a.example.com": { failurePolicy, plugins: [breaking] } }, creates(pod("web")));
     const failed = await send("Fail");
@@ -241,7 +241,7 @@ describe("admit(webhooks, request, options) with selectors, conditions and exclu
   });
 });
 
-describe("admit(webhooks, request) and the steps of the API server", () => {
+describe("admit(webhooks, request) with defaulting and validation", () => {
   // oxlint-disable-next-line typescript/no-explicit-any -- the mutators have the errors that our types prevent
   type Change = (object: any) => unknown;
   const changing = (change: Change, on: object = pods) =>
@@ -250,7 +250,7 @@ describe("admit(webhooks, request) and the steps of the API server", () => {
       mutate: { on, handle: ({ object }: { object: unknown }) => void change(object) },
     } as never)();
 
-  it("sends a Pod with its defaults and its token, also in a container that a mutator has added", async () => {
+  it("applies defaults and mounts the service account token, including in injected containers", async () => {
     let containers: { imagePullPolicy?: string; volumeMounts?: { mountPath: string }[] }[] = [];
     const seeing = definePlugin({
       name: "seeing",
@@ -303,7 +303,7 @@ describe("admit(webhooks, request) and the steps of the API server", () => {
     });
   }
 
-  it("allows numbers in the own fields of a custom resource", async () => {
+  it("allows non-string labels in the spec of a custom resource", async () => {
     const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "a" } };
     const plugin = changing((object) => (object.spec = { labels: { a: 1 } }), { "example.com/v1/widgets": ["CREATE"] });
     expect((await admit([plugin], creates(widget))).allowed).to.equal(true);

@@ -96,7 +96,7 @@ describe("reconcile(plugin, { cluster }): Promise<void>", () => {
         } catch {}
       }),
     ],
-    "an error if the plugin reconciles an object again and again": [
+    "an error if the plugin reconciles an object in an endless loop": [
       'plugin "handling" reconciled default 100 times, because its own writes kept triggering it',
       handling(async ({ name }, { cluster }) => {
         const labels = { change: `${changes++}` };

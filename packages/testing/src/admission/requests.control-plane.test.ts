@@ -89,7 +89,7 @@ function getKnown(request: AdmissionRequest): object {
   return { ...request, uid: "", object, oldObject };
 }
 
-describe("requests for tests, compared with a real API server", () => {
+describe("request builders, compared with a real API server", () => {
   let served: ServedPlane;
   const seen: AdmissionRequest[] = [];
   before(async () => {
@@ -104,7 +104,7 @@ describe("requests for tests, compared with a real API server", () => {
   after(() => served.close());
 
   for (const [name, [request, method, path, body]] of Object.entries(cases)) {
-    it(`${name} returns the request that a webhook receives`, async () => {
+    it(`builds the request that a webhook receives for ${name}`, async () => {
       seen.length = 0;
       await served.plane.request(path, { method, ...(body && { body }) });
       const [first] = seen;

@@ -9,8 +9,8 @@ const kind = { group: "", version: "v1", kind: "Pod" };
 const resource = { group: "", version: "v1", resource: "pods" };
 const metadata = { name: "a" };
 
-describe("requests for tests", () => {
-  it("creates(object) returns all fields of the API server's request", () => {
+describe("request builders", () => {
+  it("sets every field that the API server sends for a CREATE", () => {
     const given = pod("web");
     const { uid, ...request } = creates(given);
     expect(uid).to.match(/^[0-9a-f]{8}-/);
@@ -31,7 +31,7 @@ describe("requests for tests", () => {
     expect(request.object).not.to.equal(given);
   });
 
-  it("creates(object, { namespace }) adds the namespace to the object, unless the kind is cluster-scoped", () => {
+  it("adds the namespace to the object, unless the kind is cluster-scoped", () => {
     const of = (object: object, facts = {}) => {
       const request = creates(object, facts);
       return [request.namespace, request.object?.metadata?.namespace];
@@ -65,19 +65,19 @@ describe("requests for tests", () => {
     ],
   };
   for (const [what, [create, message]] of Object.entries(issues)) {
-    it(`cannot be created for ${what}`, () => {
+    it(`throws for ${what}`, () => {
       expect(create).to.throw(message);
     });
   }
 
-  it("toDryRun(request) sets dryRun in the request and in the options", () => {
+  it("sets dryRun in both the request and its options with toDryRun()", () => {
     const facts = { uid: "u", options: { fieldManager: "me" } };
     const dry = creates(pod("a"), { ...facts, dryRun: true });
     expect(toDryRun(creates(pod("a"), facts))).to.deep.equal(dry);
     expect(dry.options).to.deep.include({ dryRun: ["All"], fieldManager: "me" });
   });
 
-  it("are accepted by a server, for all operations", async () => {
+  it("builds a request that a pipeline accepts for every operation", async () => {
     const seen: string[] = [];
     const seeing = definePlugin({
       name: "seeing",

@@ -56,7 +56,7 @@ const widget = (version: string, name: string) => ({
   metadata: { name, namespace: "default", annotations: { order: "" } },
 });
 
-describe("hooks for different versions of a resource, with a real API server", () => {
+describe("a webhook with hooks for several API versions, on a real API server", () => {
   let served: ServedPlane;
   const getPath = ({ apiVersion, kind }: { apiVersion: string; kind: string }) =>
     `/${apiVersion === "v1" ? "api" : "apis"}/${apiVersion}/namespaces/default/${kind.toLowerCase()}s`;
@@ -100,20 +100,20 @@ describe("hooks for different versions of a resource, with a real API server", (
     [widget("v1", "beta"), "example.com/v1beta1"],
     [widget("v1beta1", "forbidden"), "example.com/v1beta1"],
   ] as const) {
-    it(`deny ${object.apiVersion} in the hook for ${version}, as admit() does`, async () => {
+    it(`denies ${object.apiVersion} in the hook for ${version}, as admit() does`, async () => {
       const { body } = await create(object);
       expect(body.message).to.match(new RegExp(`got ${version}$`));
       expect((await admit(webhooks, creates(object))).status?.message).to.equal(body.message);
     });
   }
 
-  it("deny an Event of the other API group", async () => {
+  it("denies an Event of the other API group", async () => {
     const involvedObject = { namespace: "default" };
     const event = { apiVersion: "v1", kind: "Event", metadata: { name: "event" }, involvedObject };
     expect((await create(event)).body.message).to.include("got events.k8s.io/v1");
   });
 
-  it("deny the update of a subresource in another version", async () => {
+  it("denies the update of a subresource in another version", async () => {
     const object = widget("v1beta1", "stored");
     const { body } = await served.plane.request(getPath(object), { body: object });
     const update = { method: "PUT", body: { ...body, status: { a: 1 } } };
@@ -122,7 +122,7 @@ describe("hooks for different versions of a resource, with a real API server", (
   });
 
   for (const version of ["v1", "v1beta1"]) {
-    it(`mutate ${version} in the configured order, as admit() does`, async () => {
+    it(`mutates ${version} in the configured order, as admit() does`, async () => {
       const object = widget(version, "a");
       expect((await create(object)).body.metadata.annotations).to.deep.equal({ order: "123456" });
       const result = await admit(webhooks, creates(object));

@@ -38,7 +38,7 @@ describe("cacheBinaries({ name, version, binaries, create, log, env })", () => {
   }
   const expectOnly = (names: string[]) => expect(readdirSync(dirname(target))).to.deep.equal(names);
 
-  it("creates the binaries once, also for simultaneous calls, and again if one was removed", async () => {
+  it("creates the binaries once, even for concurrent calls, and again if one was removed", async () => {
     expect(await Promise.all([cache(), cache()])).to.deep.equal([target, target]);
     if (process.platform === "linux") {
       expect(lines).to.deep.equal([`Waiting for another process to create ${target}`]);
@@ -62,7 +62,7 @@ describe("cacheBinaries({ name, version, binaries, create, log, env })", () => {
     expectOnly([]);
   });
 
-  it("removes temporary files that a crash of the machine has left", async () => {
+  it("removes temporary files left behind by a machine crash", async () => {
     const left = `.${basename(target)}-${hostname()}-1`;
     mkdirSync(join(dirname(target), left, "bin"), { recursive: true });
     await cache();

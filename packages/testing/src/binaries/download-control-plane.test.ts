@@ -89,7 +89,7 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
     expect(readdirSync(cache)).to.deep.equal([]);
   });
 
-  it("returns the reason of a failed download, and tries again only after an hour", async () => {
+  it("reports why a download failed, and retries only after an hour", async () => {
     const published = files;
     files = new Map();
     const message = await getError();

@@ -87,7 +87,7 @@ describe("findControlPlane({ env, log })", () => {
     expect(error.message).to.match(/^.*GATEWRIGHT_SKIP_DOWNLOAD is set\.\nUnset .*PATH\.$/);
   });
 
-  it("combines binaries from several directories of PATH, and passes over those that do not fit", async () => {
+  it("combines binaries from several directories of PATH, and skips incompatible versions", async () => {
     const old = create("old", ["kube-apiserver", "kubectl", "kube-controller-manager"], "1.29.9");
     const servers = create("servers", ["kube-apiserver", "kube-controller-manager"]);
     const tools = create("tools", ["kubectl", "etcd"], "1.34.0");
@@ -150,7 +150,7 @@ describe("findControlPlane({ env, log })", () => {
       });
     }
 
-    it("gives the reason and a remedy in two lines, and uses an installer as soon as there is one", async () => {
+    it("suggests installing micromamba, and uses it as soon as it's available", async () => {
       expect((await failure(find())).message).to.match(
         /^.*the download failed .*neither micromamba nor conda is installed\.\nInstall micromamba.*$/,
       );
@@ -177,7 +177,7 @@ describe("findControlPlane({ env, log })", () => {
       expect((await find({ PATH })).source).to.equal("conda-forge");
     });
 
-    it("ends an installer that hangs", async () => {
+    it("kills an installer that hangs", async () => {
       const workspace = folder.path;
       const guard = killOnParentExit(workspace);
       const message = await installFromConda({
@@ -194,7 +194,7 @@ describe("findControlPlane({ env, log })", () => {
     });
   });
 
-  it("fails in controlPlaneAvailable() only in CI if binaries are missing", async () => {
+  it("makes controlPlaneAvailable() throw for missing binaries only in CI", async () => {
     const options = (CI: string) => ({ env: { ...env, CI }, log: () => {} });
     for (const CI of ["", "false", "0"]) {
       const { available, reason } = await controlPlaneAvailable(options(CI));

@@ -10,7 +10,7 @@ async function failure(promise: Promise<unknown>): Promise<Error> {
 }
 
 describe("waitUntil(condition, { what, timeoutMs, intervalMs })", () => {
-  it("calls the condition at least once, and fails after timeoutMs with the awaited event", async () => {
+  it("calls the condition at least once, and times out with a message that says what it waited for", async () => {
     let asked = 0;
     const error = await failure(waitUntil(() => void asked++, { what: "Godot", timeoutMs: 0 }));
     expect(asked).to.equal(1);
@@ -19,7 +19,7 @@ describe("waitUntil(condition, { what, timeoutMs, intervalMs })", () => {
     await failure(waitUntil(never, { what: "Godot", timeoutMs: 1 }));
   });
 
-  it("continues after errors of the condition, and finally fails with the last error as the cause", async () => {
+  it("retries a condition that throws, and times out with the last error as the cause", async () => {
     let asked = 0;
     const result = await waitUntil(
       async () => {

@@ -8,7 +8,7 @@ import { startControlPlane } from "../control-plane/start-control-plane.ts";
 import { toCollectionPath } from "../objects/commands.ts";
 import { PRIVILEGED } from "./attempt.ts";
 
-describe("the tester's spellings and permissions, on a real API server", () => {
+describe("PluginTester: equivalent values and RBAC permissions, on a real API server", () => {
   let plane: ControlPlane;
 
   before(async () => {
@@ -33,7 +33,7 @@ describe("the tester's spellings and permissions, on a real API server", () => {
   });
 
   for (const [names, rule] of Object.entries(NAIVE_RULES)) {
-    it(`prints objects that are valid, and still pass the plugin as the server completes them: ${names}`, async () => {
+    it(`prints valid objects that still bypass the rule after defaulting: ${names}`, async () => {
       const objects = listEquivalents(await testRule(rule));
       expect([...objects.keys()]).to.have.members(names.split(", "));
       for (const [name, object] of objects) {

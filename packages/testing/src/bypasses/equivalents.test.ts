@@ -24,8 +24,8 @@ const listFailures = async (rule: Rule, ...moreAllowed: object[]) => [
   ...listEquivalents({ ...(await testRule(rule, ...moreAllowed)), notes: "" }).keys(),
 ];
 
-describe("PluginTester: other ways to say the same", () => {
-  it("has a rule for each row", () => {
+describe("PluginTester: equivalent values", () => {
+  it("has a test rule for every entry of EQUIVALENTS and BOUNDARIES", () => {
     const names = new Set(Object.keys(NAIVE_RULES).flatMap((key) => key.split(", ")));
     expect([...names]).to.have.members(Object.keys({ ...EQUIVALENTS, ...BOUNDARIES }));
   });
@@ -48,7 +48,7 @@ describe("PluginTester: other ways to say the same", () => {
     expect(notes).to.include("a LoadBalancer opens node ports, too");
   });
 
-  it("prints no note if the Pod has a user for the container", async () => {
+  it("prints no note if the container inherits runAsUser from its Pod", async () => {
     const [user, root] = [1000, 0].map((runAsUser) => ({ securityContext: { runAsUser } }));
     const { notes } = await testRule([pod(user, user), pod(root, user), has('"runAsUser":0')]);
     expect(notes).not.to.include("default user");
@@ -124,12 +124,12 @@ describe("PluginTester: other ways to say the same", () => {
       pod({ image: "app:latest" }),
       (object) => images(object).some((image) => !/:(?!latest$)[^/]+$/.test(image)),
     ],
-    "has a largest size": [
+    "enforces a maximum memory limit": [
       memory("1Gi"),
       memory("8Gi"),
       (object) => limits(object).some((size: number) => size > 2 ** 30),
     ],
-    "has a smallest size": [
+    "enforces a minimum memory limit": [
       memory("1Gi"),
       memory("8Mi"),
       (object) => limits(object).some((size: number) => size < 2 ** 30),

@@ -65,7 +65,7 @@ describe("PluginTester: a field that is removed, and then set again", () => {
   const allows = [updates(disk({ size: 5 }), disk({ size: 9 }))];
   const suite = { cluster: withDisks(), allows, denies: denied(updates(disk({ size: 5 }), disk({ size: 1 }))) };
 
-  it("fails only-grows with both commands", async () => {
+  it("reports both steps that bypass a rule against shrinking a field", async () => {
     expect(await fail(onlyGrows, suite))
       .to.include("remove spec.size, and set spec.size to 1")
       .and.match(/"size":null.*\n.*"size":1/)
@@ -80,7 +80,7 @@ describe("PluginTester: a field that is removed, and then set again", () => {
     expect(await fail(fixed, suite)).to.equal("");
   });
 
-  it("is silent if the field is required or has a default, or if an allowed case removes it", async () => {
+  it("reports nothing if the field is required or has a default, or if an allowed case removes it", async () => {
     expect(await fail(onlyGrows, { ...suite, cluster: withDisks({}, { required: ["size"] }) })).to.equal("");
     expect(await fail(onlyGrows, { ...suite, cluster: withDisks({ size: { type: "integer", default: 1 } }) })).to.equal(
       "",
@@ -105,7 +105,7 @@ describe("PluginTester: an object that is being deleted", () => {
     hasChanged(request, ({ spec }: Any) => spec.type) && request.object.spec.type === "NodePort";
   const suite = { allows: [creates(service())], denies: denied(creates(service({ type: "NodePort" }))) };
 
-  it("fails no-node-ports for an update and for a creation", async () => {
+  it("reports UPDATE and CREATE bypasses of a plugin that skips terminating objects", async () => {
     const plugin = validator(
       { "v1/services": WRITES },
       (request) => !request.object.metadata.deletionTimestamp && isNodePort(request),
@@ -120,7 +120,7 @@ describe("PluginTester: an object that is being deleted", () => {
     expect(await fail(validator({ "v1/services": WRITES }, isNodePort), suite)).to.equal("");
   });
 
-  it("is silent if the plugin denies the deletion", async () => {
+  it("reports nothing if the plugin denies the deletion", async () => {
     const plugin = validator(
       { "v1/services": [...WRITES, "DELETE"] },
       (request) => !request.object || (!request.oldObject?.metadata.deletionTimestamp && isNodePort(request)),
@@ -128,7 +128,7 @@ describe("PluginTester: an object that is being deleted", () => {
     expect(await fail(plugin, suite)).to.equal("");
   });
 
-  it("only prints a note for a Pod, which does not start any more", async () => {
+  it("only prints a note for a Pod, because a terminating Pod never starts", async () => {
     const { failure, notes } = await testRule([
       pod(),
       pod({}, { hostPID: true }),
@@ -152,7 +152,7 @@ describe("PluginTester: optional fields of a custom resource", () => {
     );
   const backupDays = withDays((spec) => spec.backup.days);
 
-  it("fails backup-days, and passes the fixed plugin", async () => {
+  it("reports a plugin that throws for a missing optional field, and passes once it's fixed", async () => {
     expect(await fail(backupDays, suite))
       .to.include("a Disk that has no spec.backup")
       .and.include("reading 'days'");
@@ -164,18 +164,18 @@ describe("PluginTester: optional fields of a custom resource", () => {
     ).to.equal("");
   });
 
-  it("is silent if the schema can require the field", async () => {
+  it("reports nothing if the schema can require the field", async () => {
     for (const more of [{ required: ["backup"] }, { "x-kubernetes-validations": [{ rule: "has(self.backup)" }] }])
       expect(await fail(backupDays, { ...suite, cluster: withDisks({}, more) })).to.equal("");
   });
 });
 
-describe("PluginTester: a request in `on` that no case has", () => {
+describe("PluginTester: an operation in `on` that no case covers", () => {
   const frozen = { ...service(), metadata: { name: "frozen" } };
   const suite = { allows: [creates(service())], denies: denied(creates(frozen)) };
   const on = { "v1/services": ["CREATE", "DELETE"] };
 
-  it("fails no-frozen, and passes the fixed plugin", async () => {
+  it("reports a plugin that throws for an untested DELETE, and passes once it's fixed", async () => {
     expect(
       await fail(
         validator(on, ({ object }) => object.metadata.name === "frozen"),
@@ -349,7 +349,8 @@ describe("PluginTester: a denied element beside an allowed one", () => {
     ],
   };
   for (const [name, rule] of Object.entries(bypassable)) {
-    it(`finds "some" instead of "every" for the ${name}`, async () => expect(await isFound(rule)).to.equal(true));
+    it(`reports a rule that is satisfied by a single allowed ${name}`, async () =>
+      expect(await isFound(rule)).to.equal(true));
   }
 
   const sidecar = (image: string) =>
@@ -373,7 +374,7 @@ describe("PluginTester: a denied element beside an allowed one", () => {
     ],
   };
   for (const [name, rule] of Object.entries(correct)) {
-    it(`is silent for a required ${name}`, async () => expect(await isFound(rule)).to.equal(false));
+    it(`reports nothing for a required ${name}`, async () => expect(await isFound(rule)).to.equal(false));
   }
 
   it("tries the lists of a custom resource", async () => {
@@ -408,8 +409,8 @@ describe("PluginTester: a denied element beside an allowed one", () => {
   });
 });
 
-describe("PluginTester: a way that needs more than the role admin", () => {
-  it("is a note with the right, and no failure", async () => {
+describe("PluginTester: a bypass that needs more than the admin role", () => {
+  it("prints a note with the required permission instead of failing", async () => {
     const labelled = { ...service(), metadata: { name: "a", labels: { team: "a" } } };
     const { failure, notes } = await testRule([labelled, service(), ({ metadata }) => !metadata.labels?.team]);
     expect(failure).to.equal("");

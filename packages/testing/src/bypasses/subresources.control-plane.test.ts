@@ -6,7 +6,7 @@ import { type ServedPlane, startServedPlane } from "../../test/served-control-pl
 import { failForSubresource, SUBRESOURCES, throwForSubresource } from "../../test/subresources.ts";
 import { findControlPlane } from "../control-plane/index.ts";
 
-describe("the tester's commands for subresources, on a real API server", () => {
+describe("PluginTester: kubectl commands for subresources, on a real API server", () => {
   let served: ServedPlane;
   let env: NodeJS.ProcessEnv;
 
@@ -27,7 +27,7 @@ describe("the tester's commands for subresources, on a real API server", () => {
     new Promise<Error | null>((resolve) => execFile("bash", ["-c", command], { env }, resolve));
 
   for (const [index, [key, operation, object]] of SUBRESOURCES.entries()) {
-    it(`reach the handler for ${key}`, async () => {
+    it(`prints a command that reaches the handler for ${key}`, async () => {
       const failure = await failForSubresource(key, operation, {
         ...object,
         metadata: { name: `subresource-${index}` },

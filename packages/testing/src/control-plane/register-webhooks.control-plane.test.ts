@@ -33,7 +33,7 @@ describe("installWebhooks(plane, { name, webhooks, clientConfig, caBundle })", (
       caBundle: ca,
     });
 
-  it("resolves when the API server calls the webhooks, and unregister() when it does not", async () => {
+  it("waits until the webhooks are active, and in unregister() until they're inactive", async () => {
     for (const phase of ["mutate", "validate"] as const) {
       const registered = await register(first, [phase]);
       expect(await create()).to.equal(
@@ -74,7 +74,7 @@ describe("installWebhooks(plane, { name, webhooks, clientConfig, caBundle })", (
     await unregister();
   });
 
-  it("replaces an earlier registration with the same name, which can then not be unregistered", async () => {
+  it("replaces an earlier registration with the same name, whose unregister() then does nothing", async () => {
     const early = await register(first, ["mutate", "validate"]);
     const late = await register(second, ["validate"]);
     expect(await create()).to.include("denied by the second server");

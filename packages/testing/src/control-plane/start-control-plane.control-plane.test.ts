@@ -81,7 +81,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     expect((await plane.request(`${configMaps}/kept`)).status).to.equal(200);
   });
 
-  it("ends all components and running kubectl commands in stop(), and removes the folder", async () => {
+  it("terminates all components and running kubectl commands in stop(), and removes the folder", async () => {
     const pids = Object.values(plane.pids);
     expect(pids).to.have.length(3);
     const watching = plane.kubectl(["get", "pods", "--watch"]);
@@ -112,7 +112,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     }
   });
 
-  it("ends all components after a SIGKILL of the process that started the control plane", async () => {
+  it("terminates all components if the parent process gets SIGKILL", async () => {
     const script = fileURLToPath(new URL("../../test/control-plane/start-and-end.ts", import.meta.url));
     const child = spawn(process.execPath, [script], { stdio: ["ignore", "pipe", "inherit"] });
     const [line] = (await once(createInterface({ input: child.stdout }), "line")) as [string];

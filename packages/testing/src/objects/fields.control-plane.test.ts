@@ -30,7 +30,7 @@ function locate({ apiVersion = "", kind = "" }: AdmissionObject) {
   return { resource, collection, url: `${collection}/sample` };
 }
 
-describe("the tester's facts about Kubernetes", () => {
+describe("PluginTester's model of Kubernetes, compared with a real API server", () => {
   let plane: ControlPlane;
   let bin: string;
   const read = async (url: string) => JSON.parse((await plane.request(url)).text) as AdmissionObject;
@@ -68,7 +68,7 @@ describe("the tester's facts about Kubernetes", () => {
   }
 
   for (const [key, rows] of Object.entries(FIELDS)) {
-    it(`has the writers of each field of ${key}`, async () => {
+    it(`knows which requests can change each field of ${key}`, async () => {
       const { object, changes } = SAMPLES[key] ?? expect.fail("add a sample");
       const { group, resource } = locate(object).resource;
       const known = builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource);
@@ -96,7 +96,7 @@ describe("the tester's facts about Kubernetes", () => {
     });
   }
 
-  it("has the fields that each list of containers rejects", async () => {
+  it("knows the fields that each list of containers rejects", async () => {
     const pod = await read("/api/v1/namespaces/default/pods/sample");
     const { name: _, ...fields } = container;
     for (const [list, rejected] of Object.entries(REJECTED_FIELDS)) {
@@ -131,7 +131,7 @@ describe("the tester's facts about Kubernetes", () => {
     expect(rejected).to.deep.equal([]);
   });
 
-  it("has commands that make the changes", async () => {
+  it("generates kubectl commands that make the intended changes", async () => {
     const env = {
       ...process.env,
       PATH: bin + delimiter + process.env["PATH"],

@@ -86,11 +86,11 @@ describe("PluginTester: bypasses", () => {
     expect(await check(noLoadBalancers, services)).to.equal(shown);
   });
 
-  it("is silent if the plugin also checks updates", async () => {
+  it("reports nothing if the plugin also checks updates", async () => {
     expect(await check(denying({ "v1/services": WRITES }, isLoadBalancer), services)).to.equal("");
   });
 
-  it("is silent if a mutator fixes the update", async () => {
+  it("reports nothing if a mutator fixes the update", async () => {
     const mutate = {
       on: { "v1/services": ["UPDATE"] },
       handle: ({ object }: Any) => void (object.spec.type = "ClusterIP"),
@@ -98,14 +98,14 @@ describe("PluginTester: bypasses", () => {
     expect(await check(denying({ "v1/services": ["CREATE"] }, isLoadBalancer, { mutate }), services)).to.equal("");
   });
 
-  it("is silent if the field is immutable, or the name is denied", async () => {
+  it("reports nothing if the field is immutable, or the name is denied", async () => {
     const hostNetwork = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.hostNetwork);
     expect(await check(hostNetwork, suiteOf(pod(), pod({ image: "other:1" }, { hostNetwork: true })))).to.equal("");
     const reserved = denying({ "v1/services": ["CREATE"] }, ({ metadata }) => metadata.name === "b");
     expect(await check(reserved, services)).to.equal("");
   });
 
-  it("is silent if the API server rejects the update", async () => {
+  it("reports nothing if the API server rejects the update", async () => {
     const headless = suiteOf(service("a", { clusterIP: "None" }), service("b", { type: "LoadBalancer" }));
     expect(await check(noLoadBalancers, headless)).to.equal("");
     const configMap = (data: object) => ({
@@ -119,7 +119,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(plugin, suiteOf(configMap({ a: "b" }), configMap({ password: "b" })))).to.equal("");
   });
 
-  it("is silent for a rule about a transition", async () => {
+  it("reports nothing for a rule about a transition", async () => {
     const plugin = validator({ "v1/services": ["UPDATE"] }, ({ object, oldObject }, { deny }) => {
       if (isLoadBalancer(object) && !isLoadBalancer(oldObject)) deny("no");
     });
@@ -136,7 +136,7 @@ describe("PluginTester: bypasses", () => {
     expect(message).to.include(`--patch '{"spec":{"type":"ExternalName","externalName":"example.com"}}'`);
   });
 
-  it("finds each way of an image into a Pod", async () => {
+  it("finds a denied image in an update, an init container and an ephemeral container", async () => {
     const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => hasBadImage(spec.containers));
     const suite = suiteOf(pod(), pod({ image: "bad:1" }));
     expect(await listKeys(plugin, suite)).to.deep.equal([
@@ -156,7 +156,7 @@ describe("PluginTester: bypasses", () => {
     ).to.equal("");
   });
 
-  it("does not expect probes in init containers, or one container in each list", async () => {
+  it("does not expect probes in init containers, or a required container in every list", async () => {
     const probes = denying(PODS, ({ spec }) => spec.containers.some((container: Any) => !container.readinessProbe));
     expect(await check(probes, suiteOf(pod({ readinessProbe: { tcpSocket: { port: 80 } } }), pod()))).to.equal("");
     const proxy = denying(PODS, ({ spec }) => !spec.containers.some(({ image }: Any) => image === "good:1"));
@@ -168,7 +168,7 @@ describe("PluginTester: bypasses", () => {
     const podOf = (...containers: object[]) =>
       pod({}, { containers: containers.map((fields, index) => ({ name: `c${index}`, image: "good:1", ...fields })) });
 
-    it("is silent for a sum, a count and duplicates", async () => {
+    it("reports nothing for rules about a total, a count or duplicates", async () => {
       const cpu = (cpu: string) => ({ resources: { requests: { cpu } } });
       const sum = denying(
         { ...PODS, "v1/pods/resize": ["UPDATE"] },
@@ -186,7 +186,7 @@ describe("PluginTester: bypasses", () => {
       expect(await check(duplicates, suiteOf(podOf(http, {}), podOf(http, http)))).to.equal("");
     });
 
-    it("is silent for an order", async () => {
+    it("reports nothing for a rule about the order of containers", async () => {
       const [proxy, web] = [{ name: "proxy", image: "proxy:1" }, { name: "web" }];
       const plugin = denying(PODS, ({ spec }) => spec.containers[0].image !== "proxy:1");
       expect(await check(plugin, suiteOf(podOf(proxy, web), podOf(web, proxy)))).to.equal("");
@@ -213,7 +213,7 @@ describe("PluginTester: bypasses", () => {
     });
   });
 
-  it("is silent if a denial quotes the element that the list needs", async () => {
+  it("reports nothing if a denial quotes the element that the list needs", async () => {
     const requireHttps = (text: string) =>
       validator({ "v1/services": WRITES }, (request, { deny }) => {
         const ports: Any[] = request.object.spec.ports ?? [];
@@ -258,7 +258,7 @@ describe("PluginTester: bypasses", () => {
       .and.include("it must select this field, too");
   });
 
-  it("finds kubectl set image if the denied Pod has another number of containers", async () => {
+  it("finds kubectl set image if the denied Pod has a different number of containers", async () => {
     const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => hasBadImage(spec.containers));
     const withSidecar = (image: string) => pod({}, { containers: [...pod().spec.containers, { name: "log", image }] });
     for (const suite of [suiteOf(pod(), withSidecar("bad:1")), suiteOf(withSidecar("good:1"), pod({ image: "bad:1" }))])
@@ -285,7 +285,7 @@ describe("PluginTester: bypasses", () => {
       expect(await listKeys(plugin, suite)).to.deep.equal(["override securityContext.runAsUser"]);
     });
 
-    it("is silent if the plugin denies or fixes the container", async () => {
+    it("reports nothing if the plugin denies or fixes the container", async () => {
       const fixed = denying(on, ({ spec }) => [spec, ...spec.containers].some(isRoot));
       expect(await check(fixed, suite)).to.equal("");
       const mutate = { on, handle: ({ object }: Any) => void delete object.spec.containers[0].securityContext };
@@ -293,13 +293,13 @@ describe("PluginTester: bypasses", () => {
       expect(await check(mutating, suite)).to.equal("");
     });
 
-    it("is silent for a combination of the Pod's values that a container replaces", async () => {
+    it("reports nothing for a combination of the Pod's values that a container replaces", async () => {
       const contradiction = denying(on, ({ spec }) => isRoot(spec) && spec.securityContext.runAsNonRoot);
       const denied = pod({}, { securityContext: { runAsUser: 0, runAsNonRoot: true } });
       expect(await check(contradiction, suiteOf(pod(user(7), user(0)), denied))).to.equal("");
     });
 
-    it("is silent if containers do not have the field, or an allowed case overrides it", async () => {
+    it("reports nothing if containers do not have the field, or an allowed case overrides it", async () => {
       const group = denying(on, ({ spec }) => spec.securityContext?.fsGroup === 0);
       expect(await check(group, suiteOf(pod(), pod({}, { securityContext: { fsGroup: 0 } })))).to.equal("");
       const allows = [creates(pod({}, user(1000))), creates(pod(user(0), user(1000)))];
@@ -307,14 +307,14 @@ describe("PluginTester: bypasses", () => {
     });
   });
 
-  describe("for a way that an allowed case takes", () => {
+  describe("when an allowed case uses the bypass", () => {
     const images = (...allows: NonNullable<PluginSuite["allows"]>) =>
       suiteOf(pod(), pod({ image: "bad:1" }), { allows: [creates(pod()), ...allows] });
     const withSidecar = (fields: object) =>
       pod({}, { containers: [...pod().spec.containers, { name: "log", image: "good:1", ...fields }] });
     const first = denying(PODS, ({ spec }) => spec.containers[0].image.startsWith("bad:"));
 
-    it("is silent for a position, also with another denied value", async () => {
+    it("accepts the list position, even if the case uses a different denied value", async () => {
       for (const image of ["bad:1", "bad:2"])
         expect(await check(first, images(creates(withSidecar({ image }))))).to.equal("");
       const volumes = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.volumes?.[0].hostPath);
@@ -354,7 +354,7 @@ describe("PluginTester: bypasses", () => {
       }
     });
 
-    it("is silent for this list of containers only", async () => {
+    it("accepts only the container list that the case uses", async () => {
       const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
       const plugin = denying(on, ({ spec }) => hasBadImage(spec.containers));
       const added = [{ name: "tool", image: "bad:1" }];
@@ -366,7 +366,7 @@ describe("PluginTester: bypasses", () => {
       expect(await listKeys(plugin, images(updates(debugged, debugged, options)))).to.have.lengthOf(2);
     });
 
-    it("is silent for an update, unless the old object has the value, or the case has other settings", async () => {
+    it("reports nothing for an update, unless the old object has the value, or the case has other settings", async () => {
       const plugin = validator(
         { "v1/services": WRITES },
         ({ object, operation }, { deny }) => {
@@ -388,7 +388,7 @@ describe("PluginTester: bypasses", () => {
       }
     });
 
-    it("is silent for scale, if the case scales to a denied number", async () => {
+    it("accepts the scale subresource if the case scales to a denied replica count", async () => {
       const on = { "apps/v1/statefulsets": WRITES, "apps/v1/statefulsets/scale": ["UPDATE"] };
       const plugin = denying(on, ({ kind, spec }) => kind !== "Scale" && spec.replicas > 5);
       const [small, large] = [workload("StatefulSet", { replicas: 2 }), workload("StatefulSet", { replicas: 6 })];
@@ -406,7 +406,7 @@ describe("PluginTester: bypasses", () => {
       expect(await listWith(3)).to.deep.equal(["scale spec.replicas"]);
     });
 
-    it("is silent for an eviction, if the case evicts the protected Pod", async () => {
+    it("reports nothing for an eviction, if the case evicts the protected Pod", async () => {
       const on = { "v1/pods": ["DELETE"], "v1/pods/eviction": ["CREATE"] };
       const plugin = validator(on, ({ oldObject }, { deny }) => {
         if (oldObject?.metadata.labels?.protected) deny("no");
@@ -435,13 +435,13 @@ describe("PluginTester: bypasses", () => {
     expect(await listKeys(ignoring, suite)).to.deep.equal(["ephemeralContainers imagePullPolicy"]);
   });
 
-  it("finds another position in a list", async () => {
+  it("finds a bypass that moves the denied element within its list", async () => {
     const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.volumes?.[0].hostPath);
     const denied = pod({}, { volumes: [{ name: "host", hostPath: { path: "/" } }] });
     expect(await listKeys(plugin, suiteOf(pod(), denied))).to.deep.equal(["position spec.volumes"]);
   });
 
-  it("finds scale, unless the plugin reads the workload for it", async () => {
+  it("finds a bypass through the scale subresource, unless the plugin checks it", async () => {
     const suite = suiteOf(workload("StatefulSet", { replicas: 2 }), workload("StatefulSet", { replicas: 6 }));
     const plugin = denying({ "apps/v1/statefulsets": WRITES }, ({ spec }) => spec.replicas > 5);
     expect(await check(plugin, suite)).to.include("kubectl scale statefulset db --replicas 6 --namespace default");
@@ -458,7 +458,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(fixed, suite)).to.equal("");
   });
 
-  it("finds resize only if the QoS class stays the same", async () => {
+  it("finds a bypass through the resize subresource only if the QoS class stays the same", async () => {
     const plugin = denying(PODS, (object) =>
       listContainers(object).some(({ resources }) => resources?.limits?.cpu === "8"),
     );
@@ -469,7 +469,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(plugin, suiteOf(pod(), limits("8")))).to.equal("");
   });
 
-  it("finds status only where it can change the metadata", async () => {
+  it("finds a bypass through the status subresource only where it can change the metadata", async () => {
     const lacksTeam = ({ metadata }: Any) => !metadata.labels?.team;
     const team = { labels: { team: "a" } };
     const message = await check(denying(PODS, lacksTeam), suiteOf(pod({}, {}, team), pod()));
@@ -478,7 +478,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(denying({ "apps/v1/deployments": WRITES }, lacksTeam), deployments)).to.equal("");
   });
 
-  it("finds eviction and deletecollection", async () => {
+  it("finds bypasses through eviction and deletecollection", async () => {
     const plugin = validator({ "v1/pods": ["DELETE"] }, ({ name }, { deny }) =>
       name === "web" ? deny("no") : undefined,
     );
@@ -584,7 +584,7 @@ describe("PluginTester: bypasses", () => {
   });
 });
 
-describe("PluginTester: forgotten objects", () => {
+describe("PluginTester: unhandled objects", () => {
   const team = (name: string) => workload("Deployment", {}, { labels: { team: name } });
   const on = { "apps/v1/deployments": WRITES };
 
@@ -665,7 +665,7 @@ describe("PluginTester: forgotten objects", () => {
       expect(await listKeys(plugin, suite)).to.deep.equal(["missing spec"]);
     });
 
-    it("sends no such object to validators", async () => {
+    it("doesn't send possibly invalid objects to validators", async () => {
       const plugin = mutating(({ spec }) => spec?.hours);
       expect(await check(plugin, suiteOf(plan(1), plan(9)))).to.equal("");
     });
@@ -692,7 +692,7 @@ describe("PluginTester: forgotten objects", () => {
     expect(await check(plugin, suiteOf(withNodePort(30080), withNodePort(30022)))).to.equal("");
   });
 
-  it("is silent if the plugin throws on purpose", async () => {
+  it("reports nothing if the plugin throws on purpose", async () => {
     const plugin = denying(on, ({ metadata }) => {
       if (!metadata.labels?.team) throw new Error("the team is undefined");
       return metadata.labels.team === "b";

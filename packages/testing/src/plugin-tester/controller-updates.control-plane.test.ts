@@ -63,18 +63,18 @@ describe("PluginTester's advice for a mutator that overwrites an immutable field
     return undefined;
   }
 
-  it("is given for a mutator that blocks updates of an existing Pod", async () => {
+  it("appears for a mutator that blocks updates of an existing Pod", async () => {
     expect(await apply([pod("blocked"), pod("blocked", "always")])).to.include(REJECTED);
     expect(await getFailures("always"))
       .to.include('Keep "UPDATE" in on')
       .and.include("hasChanged()");
   });
 
-  it("is right that the second kubectl apply fails without UPDATE", async () => {
+  it("correctly predicts that a second kubectl apply fails without UPDATE", async () => {
     expect(await apply([pod("once", "on-create"), pod("once", "on-create")])).to.include(REJECTED);
   });
 
-  it("makes the suite pass", async () => {
+  it("makes the suite pass when followed", async () => {
     expect(await getFailures("if-changed")).to.equal("");
   });
 

@@ -27,7 +27,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
         warnings: [/^bound to/],
       },
       {
-        name: "a Pod with a configuration of its own",
+        name: "a Pod with a per-case configuration",
         request: creates(pod("own", set)),
         config: {},
       },

@@ -20,14 +20,14 @@ const issues: Record<string, [handle: Handle, ...texts: string[]]> = {
     "only deny() denies a request",
     "caused by Error: connection refused",
   ],
-  "another result in a dry run": [
+  "a different result in a dry run": [
     ({ dryRun }, { deny }) => {
       if (!dryRun) deny("no");
     },
     "in a dry run, the request was allowed",
     "dryRun must not change the result",
   ],
-  "a denial after the end of the review": [
+  "a denial after the review has finished": [
     (_, { deny }) => void setTimeout(() => deny("no"), 50),
     "deny() was called after the review had finished",
     "also: the request was allowed",
@@ -56,7 +56,7 @@ describe("PluginTester.run(plugin, suite)", () => {
     });
   }
 
-  it("reports a late denial if something else in the process ends earlier", async () => {
+  it("reports a late denial even if an unrelated timer fires first", async () => {
     const late: Handle = (_, { deny }) => void setTimeout(() => deny("no"), 100);
     const plugin = definePlugin({ name: "late", validate: { on: pods, handle: late } });
     const request = { ...creates(pod("a")), dryRun: true };
@@ -225,7 +225,7 @@ describe("PluginTester.run(plugin, suite)", () => {
       .and.match(/TCPSERVERWRAP \(\S+run-case\.test\.ts:\d+:\d+\)/);
   });
 
-  it("reports an error of close()", async () => {
+  it("reports an error thrown by close()", async () => {
     const close = () => Promise.reject(new Error("closed badly"));
     const closing = definePlugin({ name: "closing", close, validate: { on: pods, handle() {} } });
     const { message } = await onlyFailure(closing, { allows: [creates(pod("a"))] });

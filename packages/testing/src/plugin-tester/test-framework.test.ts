@@ -3,7 +3,7 @@ import { describe, it } from "mocha";
 import { collectNotes } from "../../test/collect-notes.ts";
 import { endTest, findTestFramework } from "./test-framework.ts";
 
-describe("endTest(context, text, isSkipped)", () => {
+describe("endTest(context, text, { isSkipped })", () => {
   it("prints the reason if the framework can't skip a running test", async () => {
     const { notes } = await collectNotes(() => endTest({}, "no pair", { isSkipped: true }));
     expect(notes).to.deep.equal(["PluginTester skipped a test, although it's reported as passed: no pair"]);
