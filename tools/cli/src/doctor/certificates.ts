@@ -18,7 +18,7 @@ const INJECTORS = [
 
 export interface CaBundle {
   readonly certificates: readonly X509Certificate[];
-  /** The problem of the `caBundle`, such as `is not base64`. Undefined if there is none. */
+  /** What is wrong with the `caBundle`, such as `is not base64`. Undefined if it is valid. */
   readonly problem: string | undefined;
 }
 
@@ -50,31 +50,31 @@ export function getInjector({ annotations }: Webhook): string | undefined {
 }
 
 /**
- * Returns the key of a webhook server's certificate in `CheckContext.served`, such as `webhook-system/webhook:443`. The key
- * is empty if the webhook has no valid address.
+ * Returns the address of a webhook's server, such as `webhook-system/webhook:443` or the origin of its URL. Empty if the
+ * webhook has no valid address.
  */
-export function servedKey({ client: { service, url } }: Webhook): string {
+export function getServerAddress({ client: { service, url } }: Webhook): string {
   if (service !== undefined) return `${service.namespace}/${service.name}:${service.port}`;
   return URL.canParse(url) ? new URL(url).origin : "";
 }
 
-/** Returns the PEM chains of webhook servers by `servedKey`, from the Secrets that the servers' Pods mount. */
+/** Returns the PEM chains of webhook servers by address, from the Secrets that the servers' Pods mount. */
 export function findMountedCertificates(webhooks: readonly Webhook[], objects: Inventory): Map<string, string> {
   const served = new Map<string, string>();
   for (const webhook of webhooks) {
-    const serving = findBackend(webhook, objects);
-    if (serving === undefined) continue;
-    const names = serving.workloads.flatMap(({ podSpec }) => asArray(getPath(podSpec, "volumes")).flatMap(secretNames));
+    const backend = findBackend(webhook, objects);
+    if (backend === undefined) continue;
+    const names = backend.workloads.flatMap(({ podSpec }) => asArray(getPath(podSpec, "volumes")).flatMap(secretNames));
     const chains = [...new Set(names)].flatMap((name) => {
-      const secret = objects.get("Secret", serving.namespace, name)?.object;
+      const secret = objects.get("Secret", backend.namespace, name)?.object;
       const data = asString(getPath(secret, "data", "tls.crt")) ?? "";
       const text = asString(getPath(secret, "stringData", "tls.crt"));
       const found = text ?? Buffer.from(data, "base64").toString("utf8");
       return found === "" ? [] : [found];
     });
     const [chain] = chains;
-    // With several certificates, it is not known which one the server uses.
-    if (chain !== undefined && chains.length === 1) served.set(servedKey(webhook), chain);
+    // Skip servers that mount several certificates, because we can't tell which one they serve.
+    if (chain !== undefined && chains.length === 1) served.set(getServerAddress(webhook), chain);
   }
   return served;
 }

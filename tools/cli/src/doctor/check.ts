@@ -6,13 +6,17 @@ import { getLocation } from "./location.ts";
 import { findMountedCertificates } from "./certificates.ts";
 import { createScenarios, type Scenario } from "./outage/scenarios.ts";
 
+/** The `source` of several checks. */
+export const GOOD_PRACTICES = "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/";
+
 /** Input of all checks of `gatewright doctor`: a snapshot of Kubernetes objects, and data parsed from it. */
 export interface CheckContext {
   readonly interceptors: readonly Interceptor[];
-  /** Only the webhooks among `interceptors`. The API server calls webhooks over the network, so the calls can fail. */
+  /** Only the webhooks among `interceptors`. */
   readonly webhooks: readonly Webhook[];
   readonly objects: Inventory;
   readonly snapshot: Snapshot;
+  /** PEM certificate chains of the webhook servers, keyed by `getServerAddress`. */
   readonly served: ReadonlyMap<string, string>;
   readonly now: Date;
   /** The operations of the outage table, in the order in which a cluster recovers. */
@@ -49,18 +53,18 @@ export interface Check {
  * Returns a problem in a field of a webhook or policy.
  *
  * @param pointer - JSON pointer, relative to the webhook or policy, or to the whole object
- * @param predicate - completes a sentence that begins with the name of the webhook or policy
+ * @param description - completes a sentence that begins with the name of the webhook or policy
  */
 export function createProblem(
   interceptor: Interceptor,
   pointer: string,
-  predicate: string,
-  changes: Pick<Problem, "fix" | "severity"> = {},
+  description: string,
+  overrides: Pick<Problem, "fix" | "severity"> = {},
 ): Problem {
   return {
     where: getLocation(interceptor, pointer),
-    what: `${getDisplayName(interceptor)} ${predicate}`,
-    ...changes,
+    what: `${getDisplayName(interceptor)} ${description}`,
+    ...overrides,
   };
 }
 

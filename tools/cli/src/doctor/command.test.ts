@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { judging, rule, server, validating, webhook } from "../../test/doctor/cluster.ts";
+import { withRules, rule, server, validating, webhook } from "../../test/doctor/cluster.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
@@ -85,7 +85,10 @@ describe("gatewright doctor", () => {
     const own = await doctor(["-c", "four-plugins.yaml"]);
     expect(own.code, own.out + own.err).to.equal(0);
     expect(own.out).to.match(/\n6 webhooks, 0 policies: nothing found/);
-    const beside = await doctor(["-c", "four-plugins.yaml", "-"], list(judging(rule(["nodes"], ["CREATE", "UPDATE"]))));
+    const beside = await doctor(
+      ["-c", "four-plugins.yaml", "-"],
+      list(withRules(rule(["nodes"], ["CREATE", "UPDATE"]))),
+    );
     expect(beside.code).to.equal(1);
     expect(beside.out).to.match(/GWD202.*\n[^]*\n7 webhooks/);
   });

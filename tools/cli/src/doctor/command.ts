@@ -7,7 +7,7 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { isAtLeast, type Severity } from "./finding.ts";
 import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import type { DoctorInput } from "./read-cluster.ts";
-import { type Report, reportText } from "./report.ts";
+import { type Report, formatReport } from "./report.ts";
 
 interface DoctorOptions extends ClusterOptions {
   readonly config?: string;
@@ -18,7 +18,7 @@ interface DoctorOptions extends ClusterOptions {
 }
 
 // Without this note, a wrong folder would look like a folder without problems.
-const NOTHING =
+const NOTHING_TO_CHECK =
   "found no webhook configurations or policies to check. To check the webhooks of a Gatewright server, use --config or the cluster";
 
 export function doctorCommand(terminal: Terminal): Command {
@@ -40,9 +40,9 @@ export function doctorCommand(terminal: Terminal): Command {
         .choices(["error", "warning", "info"])
         .default("warning"),
     )
-    .option("--skip <ids>", "comma-separated findings to ignore, such as GWD126,GWD605", getIds)
+    .option("--skip <ids>", "comma-separated findings to ignore, such as GWD126,GWD605", parseIds)
     .addOption(outputOption())
-    .action((files: string[], options: DoctorOptions) => examine(terminal, files, options));
+    .action((files: string[], options: DoctorOptions) => run(terminal, files, options));
   addExamples(command, [
     ["gatewright doctor", "the cluster of the current context"],
     ["helm template my-chart | gatewright doctor -", "a chart, before you install it"],
@@ -55,7 +55,7 @@ export function doctorCommand(terminal: Terminal): Command {
   return command;
 }
 
-async function examine(terminal: Terminal, files: readonly string[], options: DoctorOptions): Promise<void> {
+async function run(terminal: Terminal, files: readonly string[], options: DoctorOptions): Promise<void> {
   const { inspectWebhooks, findUnknownChecks } = await import("./run-checks.ts");
   const [unknown] = findUnknownChecks(options.skip ?? []);
   if (unknown !== undefined) {
@@ -69,11 +69,11 @@ async function examine(terminal: Terminal, files: readonly string[], options: Do
     checked: counts,
     findings,
     outage,
-    notes: isEmpty ? [...notes, NOTHING] : notes,
+    notes: isEmpty ? [...notes, NOTHING_TO_CHECK] : notes,
     hidden: all.length - findings.length,
   };
   await writeOutput(terminal, options.output, report, () =>
-    reportText(report, createColors(terminal), terminal.isTTY.stdout ? terminal.columns : undefined),
+    formatReport(report, createColors(terminal), terminal.isTTY.stdout ? terminal.columns : undefined),
   );
   if (findings.length > 0 || isPartial) throw exitWith(exitCodes.rejected);
 }
@@ -97,21 +97,23 @@ async function readSnapshot(
   }
   const { readManifests } = await import("../files/read-manifests.ts");
   const { objects, ...found } = await readManifests(terminal, files, options);
-  const unread = found.errors.map(({ message, place }) => `${place.file}:${place.line}:${place.column}: ${message}`);
-  if (unread[0] !== undefined && objects.length === 0) {
-    throw new CommandError(unread[0], exitCodes.wrongUsage);
+  const readErrors = found.errors.map(
+    ({ message, place }) => `${place.file}:${place.line}:${place.column}: ${message}`,
+  );
+  if (readErrors[0] !== undefined && objects.length === 0) {
+    throw new CommandError(readErrors[0], exitCodes.wrongUsage);
   }
-  const notes = [...unread, ...found.notes];
-  const isPartial = unread.length > 0;
+  const notes = [...readErrors, ...found.notes];
+  const isPartial = readErrors.length > 0;
   const { readConfig } = await import("./read-config.ts");
-  const own = config === undefined ? [] : await readConfig(terminal, config);
+  const configObjects = config === undefined ? [] : await readConfig(terminal, config);
   return {
-    snapshot: { objects: [...objects, ...own], complete: false },
+    snapshot: { objects: [...objects, ...configObjects], complete: false },
     notes,
     isPartial,
   };
 }
 
-function getIds(text: string): string[] {
+function parseIds(text: string): string[] {
   return text.split(",").map((id) => id.trim());
 }

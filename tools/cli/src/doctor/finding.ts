@@ -43,9 +43,11 @@ export function isAtLeast(severity: Severity, threshold: Severity): boolean {
   return severities.indexOf(severity) <= severities.indexOf(threshold);
 }
 
-/** Joins up to five texts with commas. If there are more texts, adds only their number, such as `and 3 more`. */
+const MAX_EXAMPLES = 5;
+
+/** Joins the first few examples with commas, and summarizes the rest, as in `and 3 more`. */
 export function joinExamples(texts: readonly string[]): string {
-  const first = texts.slice(0, 5);
+  const first = texts.slice(0, MAX_EXAMPLES);
   const more = texts.length - first.length;
   return [...first, ...(more > 0 ? [`and ${more} more`] : [])].join(", ");
 }

@@ -44,7 +44,7 @@ export interface Inventory extends ClusterObjects {
    * Returns whether all Services of a namespace are known. In files, they are known if the namespace has a Service or a
    * workload.
    */
-  knows(namespace: string): boolean;
+  knowsAllServices(namespace: string): boolean;
   /** Kinds that could not be read. */
   readonly unread: ReadonlySet<string>;
   workloads: readonly Workload[];
@@ -52,11 +52,11 @@ export interface Inventory extends ClusterObjects {
 
 export function createInventory({ objects, complete, unread = new Set() }: Snapshot): Inventory {
   const index = indexClusterObjects({ objects, complete });
-  const workloads = workloadKinds.flatMap((kind) => index.all(kind).map(getWorkload));
+  const workloads = workloadKinds.flatMap((kind) => index.all(kind).map(toWorkload));
   const namespaces = new Set([...index.all("Service"), ...workloads].map(({ namespace }) => namespace));
   return {
     ...index,
-    knows: (namespace) => !unread.has("Service") && (complete || namespaces.has(namespace)),
+    knowsAllServices: (namespace) => !unread.has("Service") && (complete || namespaces.has(namespace)),
     unread,
     workloads,
   };
@@ -79,7 +79,7 @@ export function getReadyAddresses({ object }: NamedObject): string[] {
     .flatMap((endpoint) => asStrings(getPath(endpoint, "addresses")));
 }
 
-function getWorkload(item: NamedObject): Workload {
+function toWorkload(item: NamedObject): Workload {
   const pod = item.kind === "Pod" ? item.object : getPath(item.object, "spec", "template");
   const replicas = asNumber(getPath(item.object, "spec", "replicas")) ?? 1;
   return {
@@ -91,13 +91,13 @@ function getWorkload(item: NamedObject): Workload {
 }
 
 /** The namespace and the Service of a webhook, and the workloads whose pods the Service selects. */
-export interface Serving {
+export interface Backend {
   readonly namespace: string;
   readonly service: NamedObject | undefined;
   readonly workloads: readonly Workload[];
 }
 
-export function findBackend({ client }: Webhook, objects: Inventory): Serving | undefined {
+export function findBackend({ client }: Webhook, objects: Inventory): Backend | undefined {
   if (client.service === undefined) return undefined;
   const { namespace, name } = client.service;
   const service = objects.get("Service", namespace, name);

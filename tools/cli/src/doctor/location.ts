@@ -4,10 +4,10 @@ import type { Interceptor, SourceObject } from "@gatewright/simulator";
 /**
  * Returns the location of a field in a webhook or policy, for the report of a problem.
  *
- * @param below - JSON pointer, relative either to the webhook or policy, or to the whole object
+ * @param field - JSON pointer, relative either to the webhook or policy, or to the whole object
  */
-export function getLocation(interceptor: Interceptor, below = ""): Location {
-  const pointer = below.startsWith(interceptor.pointer) ? below : `${interceptor.pointer}${below}`;
+export function getLocation(interceptor: Interceptor, field = ""): Location {
+  const pointer = field.startsWith(interceptor.pointer) ? field : `${interceptor.pointer}${field}`;
   return createLocation(
     interceptor.sourceObject,
     `${interceptor.kind}/${interceptor.configuration}`,

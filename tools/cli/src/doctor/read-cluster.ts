@@ -10,13 +10,13 @@ const TIMEOUT_MS = 30_000;
  * Resources without which `gatewright doctor` cannot check a cluster. If the API server refuses to list them, the
  * command fails.
  */
-const needed = [
+const REQUIRED_RESOURCES = [
   "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
   "admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
 ];
 
 /** Cluster-scoped resources that `gatewright doctor` reads if the user has permission. */
-const welcome: Readonly<Record<string, string>> = {
+const OPTIONAL_RESOURCES: Readonly<Record<string, string>> = {
   ValidatingAdmissionPolicy: "admissionregistration.k8s.io/v1/validatingadmissionpolicies",
   ValidatingAdmissionPolicyBinding: "admissionregistration.k8s.io/v1/validatingadmissionpolicybindings",
   CustomResourceDefinition: "apiextensions.k8s.io/v1/customresourcedefinitions",
@@ -24,7 +24,7 @@ const welcome: Readonly<Record<string, string>> = {
 };
 
 /** Resources that `gatewright doctor` reads only in the namespaces of webhook servers. */
-const ofServers: Readonly<Record<string, string>> = {
+const BACKEND_RESOURCES: Readonly<Record<string, string>> = {
   Service: "v1/services",
   EndpointSlice: "discovery.k8s.io/v1/endpointslices",
   Deployment: "apps/v1/deployments",
@@ -60,21 +60,21 @@ export async function readCluster(connection: ClusterConnection, showProgress: P
     try {
       await list(resource, namespace);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const reason = error instanceof Error ? error.message : String(error);
       unread.add(kind);
-      notes.push(`cannot read ${resource}, so they were not checked: ${why}`);
+      notes.push(`cannot read ${resource}, so they were not checked: ${reason}`);
     }
   };
   showProgress("reading webhook configurations");
-  await Promise.all(needed.map((resource) => list(resource)));
-  await Promise.all(Object.entries(welcome).map(([kind, resource]) => tryList(kind, resource)));
+  await Promise.all(REQUIRED_RESOURCES.map((resource) => list(resource)));
+  await Promise.all(Object.entries(OPTIONAL_RESOURCES).map(([kind, resource]) => tryList(kind, resource)));
   const webhooks = parseInterceptors(objects).filter(isWebhook);
   const namespaces = new Set(webhooks.flatMap(({ client }) => client.service?.namespace ?? []));
   showProgress(
     `reading the webhook servers in ${namespaces.size} ${namespaces.size === 1 ? "namespace" : "namespaces"}`,
   );
   for (const namespace of namespaces) {
-    await Promise.all(Object.entries(ofServers).map(([kind, resource]) => tryList(kind, resource, namespace)));
+    await Promise.all(Object.entries(BACKEND_RESOURCES).map(([kind, resource]) => tryList(kind, resource, namespace)));
   }
   return { snapshot: { objects, complete: true, unread }, notes };
 }

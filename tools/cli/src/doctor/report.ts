@@ -13,32 +13,32 @@ export interface Report extends Inspection {
 
 type Paint = ReturnType<typeof createColors>;
 
-const meanings = { error: "error", warning: "warning", info: "faint" } as const;
+const SEVERITY_STYLES = { error: "error", warning: "warning", info: "faint" } as const;
 
 /**
  * Formats the result of `gatewright doctor` as text for people.
  *
  * @param columns - width of the terminal; without it, lines are not wrapped
  */
-export function reportText(report: Report, paint: Paint, columns?: number): string {
+export function formatReport(report: Report, paint: Paint, columns?: number): string {
   const groups = Map.groupBy(report.findings, ({ severity, id }) => `${severity} ${id}`);
   return [
-    ...[...groups.values()].map((findings) => findingsText(findings, paint, columns)),
-    outageText(report.outage, paint, columns),
-    summaryText(report, paint, columns),
+    ...[...groups.values()].map((findings) => formatFindings(findings, paint, columns)),
+    formatOutage(report.outage, paint, columns),
+    formatSummary(report, paint, columns),
   ].join("\n");
 }
 
 /** Formats all findings of a check: the location of each problem, each different fix, and the explanation. */
-function findingsText(findings: readonly Finding[], paint: Paint, columns: number | undefined): string {
-  const problems = [...Map.groupBy(findings, ({ fix }) => fix)].map(([fix, equal]) => {
-    const places = equal.map(
+function formatFindings(findings: readonly Finding[], paint: Paint, columns: number | undefined): string {
+  const problems = [...Map.groupBy(findings, ({ fix }) => fix)].map(([fix, group]) => {
+    const places = group.map(
       ({ where, what }) => `  ${wrap(oneLine(`${formatLocation(where)}${what}.`), columns, "    ")}\n`,
     );
     return `${places.join("")}${fix.replaceAll(/^/gm, "    ")}\n`;
   });
   const { severity, id, why, source } = findings[0] as Finding;
-  return `${paint(meanings[severity], severity.padEnd(7))} ${paint("heading", id)}
+  return `${paint(SEVERITY_STYLES[severity], severity.padEnd(7))} ${paint("heading", id)}
 ${problems.join("")}  ${wrap(why, columns, "  ")}
   ${paint("faint", wrap(source, columns, "  "))}
 `;
@@ -50,7 +50,7 @@ function formatLocation({ file, line, column }: Location): string {
   return line === undefined ? `${file}: ` : `${file}:${line}:${column}: `;
 }
 
-function outageText(rows: readonly OutageRow[], paint: Paint, columns: number | undefined): string {
+function formatOutage(rows: readonly OutageRow[], paint: Paint, columns: number | undefined): string {
   if (rows.length === 0) return "";
   const words = {
     yes: paint("good", "yes   "),
@@ -70,7 +70,11 @@ function outageText(rows: readonly OutageRow[], paint: Paint, columns: number | 
   return `${paint("heading", "Does this still work if all webhook servers are down?")}\n${lines.join("\n")}\n`;
 }
 
-function summaryText({ checked, findings, notes, hidden }: Report, paint: Paint, columns: number | undefined): string {
+function formatSummary(
+  { checked, findings, notes, hidden }: Report,
+  paint: Paint,
+  columns: number | undefined,
+): string {
   const notesText = notes
     .map((note) => `${paint("faint", "note")}  ${wrap(oneLine(note), columns, " ".repeat(6))}\n`)
     .join("");
@@ -81,8 +85,9 @@ function summaryText({ checked, findings, notes, hidden }: Report, paint: Paint,
   const found = counts.length === 0 ? "nothing found" : counts.join(", ");
   const more = hidden === 0 ? "" : ` (${hidden} more with --severity info)`;
   const { webhooks, policies } = checked;
-  const of = `${webhooks} ${webhooks === 1 ? "webhook" : "webhooks"}, ${policies} ${policies === 1 ? "policy" : "policies"}`;
-  return `${notesText}${of}: ${found}${more}\n`;
+  const webhookCount = `${webhooks} ${webhooks === 1 ? "webhook" : "webhooks"}`;
+  const policyCount = `${policies} ${policies === 1 ? "policy" : "policies"}`;
+  return `${notesText}${webhookCount}, ${policyCount}: ${found}${more}\n`;
 }
 
 function plural(severity: Severity, count: number): string {

@@ -41,6 +41,7 @@ export interface Request {
  */
 export function requestFor(resource: string, fields: Partial<Request> = {}): Request {
   const parts = resource.split("/");
+  // Resources in the core group start with their version.
   const group = /^v\d/.test(parts[0] ?? "") ? "" : (parts.shift() ?? "");
   const [version = "", plural = "", subresource = ""] = parts;
   const operation = fields.operation ?? "CREATE";
@@ -62,9 +63,9 @@ export function requestFor(resource: string, fields: Partial<Request> = {}): Req
 }
 
 /** Formats a request for messages, such as `CREATE pods/eviction`. */
-export function requestText({ operation, group, resource, subresource }: Request): string {
-  const of = group === "" ? resource : `${resource}.${group}`;
-  return `${operation} ${subresource === "" ? of : `${of}/${subresource}`}`;
+export function formatRequest({ operation, group, resource, subresource }: Request): string {
+  const name = group === "" ? resource : `${resource}.${group}`;
+  return subresource === "" ? `${operation} ${name}` : `${operation} ${name}/${subresource}`;
 }
 
 /** The answer is `maybe` if it depends on unknown data, such as the object's spec or a user's permissions. */
@@ -72,12 +73,12 @@ export type TriState = "yes" | "no" | "maybe";
 
 /** Asks the simulator whether a webhook or policy gets an example request. */
 export function matchesRequest(interceptor: Interceptor, request: Request, objects: ClusterObjects): TriState {
-  // A namespace that is not known has no labels.
+  // Set `complete`, so that an unknown namespace is treated as one without labels.
   const { answer } = matchRequest(
     interceptor,
-    toAdmission(request, objects),
+    toAdmissionRequest(request, objects),
     { ...objects, complete: true },
-    getUnknown(request),
+    listUnknownData(request),
   );
   return answer === "error" ? "maybe" : answer;
 }
@@ -88,45 +89,34 @@ export function matchesInterceptorRule(
   objects: ClusterObjects,
   matchPolicy: string,
 ): boolean {
-  return matchRules({ rules: [rule], matchPolicy }, toAdmission(request), objects) !== undefined;
+  return matchRules({ rules: [rule], matchPolicy }, toAdmissionRequest(request), objects) !== undefined;
 }
 
 /** Returns whether a match condition is certainly true for an example request. */
 export function meetsCondition(condition: ParsedCondition, request: Request): boolean {
-  return evaluateMatchConditions([condition], toAdmission(request), getUnknown(request)).answer === "yes";
+  return evaluateMatchConditions([condition], toAdmissionRequest(request), listUnknownData(request)).answer === "yes";
 }
 
 /** Names of the admission request fields that some requests do not have. */
-const SOMETIMES = ["subResource", "requestSubResource", "namespace", "name"];
+const OPTIONAL_FIELDS = ["subResource", "requestSubResource", "namespace", "name"];
 
 /** Returns the name of a field, such as `namespace`, that a match condition reads but the request does not have. */
-export function missingField(condition: ParsedCondition, request: Request): string | undefined {
-  const result = evaluateMatchConditions([condition], toAdmission(request), ["kind", "rbac"]);
+export function findMissingField(condition: ParsedCondition, request: Request): string | undefined {
+  const result = evaluateMatchConditions([condition], toAdmissionRequest(request), ["kind", "rbac"]);
   const key = result.answer === "error" ? result.missingKey : undefined;
-  return key !== undefined && SOMETIMES.includes(key) && condition.expression.includes(`request.${key}`)
+  return key !== undefined && OPTIONAL_FIELDS.includes(key) && condition.expression.includes(`request.${key}`)
     ? key
     : undefined;
 }
 
-function getUnknown({ object }: Request): UnknownData[] {
+function listUnknownData({ object }: Request): UnknownData[] {
   return object === undefined ? ["kind", "rbac", "object"] : ["kind", "rbac"];
 }
 
 /** @param objects - for the stored labels of a Namespace */
-function toAdmission(request: Request, objects?: ClusterObjects): AdmissionRequest {
+function toAdmissionRequest(request: Request, objects?: ClusterObjects): AdmissionRequest {
   const { operation, group, version, resource, subresource, name, namespace, labels, username, groups } = request;
-  const stored = group === "" && resource === "namespaces" ? objects?.namespaceLabels(name) : undefined;
-  const toObject = (own: LabelMap | undefined) => ({
-    ...(request.object as object | undefined),
-    ...(own !== undefined && {
-      metadata: {
-        name,
-        ...(namespace !== "" && { namespace }),
-        ...asObject(getPath(request.object, "metadata")),
-        labels: own,
-      },
-    }),
-  });
+  const storedLabels = group === "" && resource === "namespaces" ? objects?.namespaceLabels(name) : undefined;
   return createRequest({
     uid: "example",
     operation,
@@ -136,7 +126,14 @@ function toAdmission(request: Request, objects?: ClusterObjects): AdmissionReque
     namespace,
     userInfo: { username, groups: [...groups] },
     dryRun: false,
-    object: operation === "DELETE" ? null : toObject(labels && { ...stored, ...labels }),
-    oldObject: operation === "UPDATE" || operation === "DELETE" ? toObject(stored ?? labels) : null,
+    object: operation === "DELETE" ? null : createObject(request, labels && { ...storedLabels, ...labels }),
+    oldObject: operation === "UPDATE" || operation === "DELETE" ? createObject(request, storedLabels ?? labels) : null,
   });
+}
+
+function createObject({ object, name, namespace }: Request, labels: LabelMap | undefined) {
+  const copy = { ...(object as object | undefined) };
+  if (labels === undefined) return copy;
+  const identity = namespace === "" ? { name } : { name, namespace };
+  return { ...copy, metadata: { ...identity, ...asObject(getPath(object, "metadata")), labels } };
 }

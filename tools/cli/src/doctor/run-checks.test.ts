@@ -7,7 +7,7 @@ import {
   type DoctorCase,
   examine,
   getIds,
-  judging,
+  withRules,
   rule,
   validating,
   webhook,
@@ -19,13 +19,13 @@ import { trust } from "../../test/doctor/trust.ts";
 import { allChecks, inspectWebhooks } from "./run-checks.ts";
 import { severities } from "./finding.ts";
 
-const beside = [...bypasses, ...lockOuts, ...policies, ...trust];
+const casesWithHealthyServer = [...bypasses, ...lockOuts, ...policies, ...trust];
 
 describe("inspectWebhooks(snapshot)", () => {
   const title = ({ name, finds }: DoctorCase) =>
     `reports ${finds.length === 0 ? "nothing" : finds.join(" and ")} for ${name}`;
 
-  for (const doctorCase of beside) {
+  for (const doctorCase of casesWithHealthyServer) {
     const { finds, objects, snapshot, served } = doctorCase;
     it(title(doctorCase), () => {
       expect(getIds(examine(objects, snapshot, served))).to.deep.equal([...finds].sort());
@@ -41,9 +41,9 @@ describe("inspectWebhooks(snapshot)", () => {
   }
 
   it("has a test case for each check", () => {
-    const planted = new Set([...beside, ...servers].flatMap(({ finds }) => finds));
+    const covered = new Set([...casesWithHealthyServer, ...servers].flatMap(({ finds }) => finds));
     const ids = allChecks.map(({ id }) => id.slice(0, 6));
-    expect(ids.filter((id) => !planted.has(id))).to.be.empty;
+    expect(ids.filter((id) => !covered.has(id))).to.be.empty;
     expect(new Set(ids)).to.have.lengthOf(ids.length);
   });
 
@@ -62,7 +62,7 @@ describe("inspectWebhooks(snapshot)", () => {
 
   it("reports missing rules as an error in a cluster, and as a warning in files", () => {
     const severities = [true, false].map((complete) => {
-      const [finding] = examine([judging()], { complete, unread: new Set(["EndpointSlice"]) });
+      const [finding] = examine([withRules()], { complete, unread: new Set(["EndpointSlice"]) });
       return `${finding?.id} ${finding?.severity}`;
     });
     expect(severities).to.deep.equal(["GWD707-nothing-matched error", "GWD707-nothing-matched warning"]);
@@ -70,7 +70,7 @@ describe("inspectWebhooks(snapshot)", () => {
 
   it("warns of Pods that bypass a webhook only if the webhook receives several kinds of workloads", () => {
     const getSeverity = (...resources: string[]) =>
-      examine([judging(rule(resources, ["CREATE", "UPDATE"], "apps"))]).find(({ id }) => id.startsWith("GWD125"))
+      examine([withRules(rule(resources, ["CREATE", "UPDATE"], "apps"))]).find(({ id }) => id.startsWith("GWD125"))
         ?.severity;
     expect([getSeverity("deployments"), getSeverity("deployments", "daemonsets")]).to.deep.equal(["info", "warning"]);
   });

@@ -57,11 +57,11 @@ export interface Inspection {
 export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []): Inspection {
   const context = createCheckContext(snapshot);
   const { interceptors, webhooks, scenarios } = context;
-  const checks = allChecks.filter(({ id }) => !skip.some((desired) => isIdOf(desired, id)));
+  const checks = allChecks.filter(({ id }) => !skip.some((requested) => matchesId(requested, id)));
   const findings = checks.flatMap((check) => {
     const { id, severity, why, source, fix = "" } = check;
-    return [...check.find(context)].map(({ where, what, ...changes }): Finding => {
-      return { id, severity, where, what, why, source, fix, ...changes };
+    return [...check.find(context)].map(({ where, what, ...overrides }): Finding => {
+      return { id, severity, where, what, why, source, fix, ...overrides };
     });
   });
   return {
@@ -73,9 +73,9 @@ export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []
 
 /** Returns the given check ids that do not exist. */
 export function findUnknownChecks(ids: readonly string[]): string[] {
-  return ids.filter((desired) => !allChecks.some(({ id }) => isIdOf(desired, id)));
+  return ids.filter((requested) => !allChecks.some(({ id }) => matchesId(requested, id)));
 }
 
-function isIdOf(desired: string, id: string): boolean {
-  return id === desired || id.startsWith(`${desired}-`);
+function matchesId(requested: string, id: string): boolean {
+  return id === requested || id.startsWith(`${requested}-`);
 }

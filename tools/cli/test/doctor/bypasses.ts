@@ -2,7 +2,7 @@ import {
   type DoctorCase,
   condition,
   configuration,
-  judging,
+  withRules,
   type Loose,
   rule,
   validating,
@@ -37,18 +37,18 @@ export const bypasses: readonly DoctorCase[] = [
   {
     name: "a webhook for namespaces, but not for namespaces/status",
     finds: ["GWD101"],
-    objects: [judging(rule(["namespaces", "namespaces/finalize"], ["UPDATE"]))],
+    objects: [withRules(rule(["namespaces", "namespaces/finalize"], ["UPDATE"]))],
   },
   {
     name: "a webhook for namespaces, but not for namespaces/finalize",
     finds: ["GWD102"],
-    objects: [judging(rule(["namespaces", "namespaces/status"], ["UPDATE"]))],
+    objects: [withRules(rule(["namespaces", "namespaces/status"], ["UPDATE"]))],
   },
   {
     name: "a webhook for pods, but not for pods/ephemeralcontainers",
     finds: ["GWD103"],
     objects: [
-      judging(
+      withRules(
         rule(["pods"], ["CREATE", "UPDATE"]),
         rule(["pods/resize", "pods/status"], ["UPDATE"]),
         rule(["pods/binding"], ["CREATE"]),
@@ -58,17 +58,17 @@ export const bypasses: readonly DoctorCase[] = [
   {
     name: "a webhook for deletions of pods, but not for evictions",
     finds: ["GWD104"],
-    objects: [judging(rule(["pods"], ["DELETE"]))],
+    objects: [withRules(rule(["pods"], ["DELETE"]))],
   },
   {
     name: "a webhook for pods, but not for pods/resize, pods/binding and pods/status",
     finds: ["GWD105", "GWD106", "GWD109"],
-    objects: [judging(rule(["pods"], ["CREATE", "UPDATE"]), rule(["pods/ephemeralcontainers"], ["UPDATE"]))],
+    objects: [withRules(rule(["pods"], ["CREATE", "UPDATE"]), rule(["pods/ephemeralcontainers"], ["UPDATE"]))],
   },
   {
     name: "a webhook for pods/exec, but not for pods/attach",
     finds: ["GWD107"],
-    objects: [judging(rule(["pods/exec"], ["CONNECT"]))],
+    objects: [withRules(rule(["pods/exec"], ["CONNECT"]))],
   },
   {
     name: "a policy without a binding for pods/portforward, but not for pods/proxy",
@@ -88,7 +88,7 @@ export const bypasses: readonly DoctorCase[] = [
   {
     name: "a webhook for deployments, but not for deployments/scale and pods",
     finds: ["GWD108", "GWD125"],
-    objects: [judging(rule(["deployments"], ["CREATE", "UPDATE"], "apps"))],
+    objects: [withRules(rule(["deployments"], ["CREATE", "UPDATE"], "apps"))],
   },
   {
     name: "an objectSelector that no eviction matches",
@@ -225,27 +225,27 @@ export const bypasses: readonly DoctorCase[] = [
   {
     name: "a rule for a removed version",
     finds: ["GWD121"],
-    objects: [judging(rule(["poddisruptionbudgets"], ["CREATE", "UPDATE"], "policy", "v1beta1"))],
+    objects: [withRules(rule(["poddisruptionbudgets"], ["CREATE", "UPDATE"], "policy", "v1beta1"))],
   },
   {
     name: "a rule with a kind instead of a resource",
     finds: ["GWD122"],
-    objects: [judging(rule(["Ingress"], ["CREATE", "UPDATE"], "networking.k8s.io"))],
+    objects: [withRules(rule(["Ingress"], ["CREATE", "UPDATE"], "networking.k8s.io"))],
   },
   {
     name: "a rule for namespaces with the scope Namespaced",
     finds: ["GWD123"],
-    objects: [judging({ ...rule(["namespaces"], ["CREATE", "UPDATE"]), scope: "Namespaced" })],
+    objects: [withRules({ ...rule(["namespaces"], ["CREATE", "UPDATE"]), scope: "Namespaced" })],
   },
   {
     name: "a rule for CREATE of pods/exec",
     finds: ["GWD129"],
-    objects: [judging(rule(["pods/exec", "pods/attach"], ["CREATE"]))],
+    objects: [withRules(rule(["pods/exec", "pods/attach"], ["CREATE"]))],
   },
   {
     name: "a webhook for creations of services, but not for updates",
     finds: ["GWD124"],
-    objects: [judging(rule(["services"], ["CREATE"]))],
+    objects: [withRules(rule(["services"], ["CREATE"]))],
   },
   {
     name: "a webhook with failurePolicy Ignore",

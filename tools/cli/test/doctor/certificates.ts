@@ -38,8 +38,7 @@ export async function issue({
 
 export const base64 = (text: string): string => Buffer.from(text).toString("base64");
 
-// Valid until 2126. The private key was deleted.
-/** A test CA with an RSA key of only 1024 bits. */
+/** A test CA with an RSA key of only 1024 bits, valid until 2126. Its private key was discarded. */
 export const smallRsa = `-----BEGIN CERTIFICATE-----
 MIICJTCCAY6gAwIBAgIUA3iJfIOzeYMwRGI4750xeLM3AXIwDQYJKoZIhvcNAQEL
 BQAwEDEOMAwGA1UEAwwFc21hbGwwIBcNMjYxMTIzMDMyODI2WhgPMjEyNjEwMzAw

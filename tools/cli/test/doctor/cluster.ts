@@ -22,8 +22,6 @@ const pki = await issue();
 
 export const caBundle = base64(pki.ca);
 
-const labels = { "app.kubernetes.io/name": "webhook" };
-
 export const client = {
   service: { namespace: "webhook-system", name: "webhook", path: "/validate", port: 443 },
   caBundle,
@@ -74,7 +72,7 @@ export const validating = (...webhooks: Loose[]) => configuration("Validating", 
 export const mutating = (...webhooks: Loose[]) => configuration("Mutating", "example", webhooks);
 
 /** Returns a ValidatingWebhookConfiguration with these rules. */
-export const judging = (...rules: Loose[]) => validating(webhook({ rules }));
+export const withRules = (...rules: Loose[]) => validating(webhook({ rules }));
 
 /** Webhook rules for creations and updates of pods, including subresources such as `pods/resize`. */
 export const allPods = [
@@ -97,7 +95,7 @@ export const widgets = (...versions: { name: string; served: boolean }[]) => ({
 
 /** Returns valid objects of a webhook server, such as its Service and Deployment. */
 export function server(namespace = "webhook-system", name = "webhook") {
-  const own = name === "webhook" ? labels : { "app.kubernetes.io/name": name };
+  const labels = { "app.kubernetes.io/name": name };
   const metadata = { name, namespace };
   const container = { name, image: "x", ports: [{ name: "https", containerPort: 8443 }] };
   return {
@@ -106,7 +104,7 @@ export function server(namespace = "webhook-system", name = "webhook") {
       apiVersion: "v1",
       kind: "Service",
       metadata,
-      spec: { selector: own, ports: [{ name: "https", port: 443, targetPort: "https" }] } as Loose,
+      spec: { selector: labels, ports: [{ name: "https", port: 443, targetPort: "https" }] } as Loose,
     },
     deployment: {
       apiVersion: "apps/v1",
@@ -114,9 +112,9 @@ export function server(namespace = "webhook-system", name = "webhook") {
       metadata,
       spec: {
         replicas: 2,
-        selector: { matchLabels: own },
+        selector: { matchLabels: labels },
         template: {
-          metadata: { labels: own },
+          metadata: { labels },
           spec: { containers: [container], volumes: [{ secret: { secretName: "tls" } }] } as Loose,
         },
       },
@@ -125,7 +123,7 @@ export function server(namespace = "webhook-system", name = "webhook") {
       apiVersion: "policy/v1",
       kind: "PodDisruptionBudget",
       metadata,
-      spec: { minAvailable: 1, selector: { matchLabels: own } },
+      spec: { minAvailable: 1, selector: { matchLabels: labels } },
     },
   };
 }

@@ -1,4 +1,4 @@
-# A webhook that is told to judge what is left out by construction.
+# A webhook that disables the default exclusion of kube-system.
 webhooks:
   pods.example.com:
     disableDefaultExclusions: [kube-system]

@@ -3,7 +3,7 @@ import {
   allPods,
   caBundle,
   configuration,
-  judging,
+  withRules,
   type Loose,
   notIn,
   rule,
@@ -48,17 +48,17 @@ export const lockOuts: readonly DoctorCase[] = [
   {
     name: "a webhook for nodes",
     finds: ["GWD202"],
-    objects: [judging(rule(["nodes"], ["CREATE", "UPDATE"]), rule(["nodes/status"], ["UPDATE"]))],
+    objects: [withRules(rule(["nodes"], ["CREATE", "UPDATE"]), rule(["nodes/status"], ["UPDATE"]))],
   },
   {
     name: "a webhook for Leases",
     finds: ["GWD202", "GWD801"],
-    objects: [judging(rule(["leases"], ["CREATE", "UPDATE"], "coordination.k8s.io"))],
+    objects: [withRules(rule(["leases"], ["CREATE", "UPDATE"], "coordination.k8s.io"))],
   },
   {
     name: "a webhook for CertificateSigningRequests",
     finds: ["GWD202"],
-    objects: [judging(rule(["certificatesigningrequests"], ["CREATE", "UPDATE"], "certificates.k8s.io"))],
+    objects: [withRules(rule(["certificatesigningrequests"], ["CREATE", "UPDATE"], "certificates.k8s.io"))],
   },
   {
     name: "a webhook for pods of a network plugin outside of kube-system",
@@ -88,7 +88,7 @@ export const lockOuts: readonly DoctorCase[] = [
   {
     name: "a webhook for SubjectAccessReviews",
     finds: ["GWD202"],
-    objects: [judging(rule(["subjectaccessreviews"], ["CREATE"], "authorization.k8s.io"))],
+    objects: [withRules(rule(["subjectaccessreviews"], ["CREATE"], "authorization.k8s.io"))],
   },
   {
     name: "a webhook for all resources",

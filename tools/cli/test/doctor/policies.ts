@@ -2,7 +2,7 @@ import {
   type DoctorCase,
   caBundle,
   configuration,
-  judging,
+  withRules,
   type Loose,
   mutating,
   rule,
@@ -42,11 +42,11 @@ export const policies: readonly DoctorCase[] = [
   {
     name: "a webhook without rules",
     finds: ["GWD707"],
-    objects: [judging()],
+    objects: [withRules()],
   },
   {
     name: "a webhook for events",
     finds: ["GWD801"],
-    objects: [judging(rule(["events"], ["CREATE", "UPDATE"]))],
+    objects: [withRules(rule(["events"], ["CREATE", "UPDATE"]))],
   },
 ];

@@ -10,14 +10,14 @@ const withService = (spec: Loose) => [
   budget,
   healthy,
 ];
-const at = (url: string): Loose[] => [validating(webhook({ clientConfig: { url, caBundle } }))];
+const withUrl = (url: string): Loose[] => [validating(webhook({ clientConfig: { url, caBundle } }))];
 
 const priority = { scopeName: "PriorityClass", operator: "In", values: ["high"] };
 /** Creates a ResourceQuota that rejects Pods without a CPU limit. */
-export const quota = (within: string, spec: Loose = {}): Loose => ({
+export const quota = (namespaceName: string, spec: Loose = {}): Loose => ({
   apiVersion: "v1",
   kind: "ResourceQuota",
-  metadata: { name: "cpu", namespace: within },
+  metadata: { name: "cpu", namespace: namespaceName },
   spec: { hard: { pods: "9", "limits.cpu": "8" }, ...spec },
 });
 const limitRange = (limits: Loose) => ({
@@ -106,6 +106,6 @@ export const servers: readonly DoctorCase[] = [
   {
     name: "a URL with a loopback address",
     finds: ["GWD608"],
-    objects: at("https://127.0.0.1:8443/validate"),
+    objects: withUrl("https://127.0.0.1:8443/validate"),
   },
 ];

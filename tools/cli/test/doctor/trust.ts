@@ -1,53 +1,53 @@
 import { base64, issue, smallRsa } from "./certificates.ts";
 import { type DoctorCase, caBundle, client, configuration, type Loose, validating, webhook } from "./cluster.ts";
 
-const trusting = (bundle: string) => webhook({ clientConfig: { ...client, caBundle: bundle } });
-const trustingAll = (pem: string): Loose[] => [validating(trusting(base64(pem)))];
+const withCaBundle = (bundle: string) => webhook({ clientConfig: { ...client, caBundle: bundle } });
+const trustingPem = (pem: string): Loose[] => [validating(withCaBundle(base64(pem)))];
 
-const old = await issue({ caDays: -1 });
-const ending = await issue({ caDays: 10, leafDays: 100 });
+const expiredCa = await issue({ caDays: -1 });
+const expiringCa = await issue({ caDays: 10, leafDays: 100 });
 const misnamed = await issue({ hosts: ["other.webhook-system.svc"] });
 const nameless = await issue({ hosts: [] });
 const forClients = await issue({ usage: "clientAuth" });
 const expired = await issue({ leafDays: -1 });
-const soon = await issue({ leafDays: 5 });
+const expiring = await issue({ leafDays: 5 });
 const pinned = await issue();
 const key = pinned.leafKey.export({ type: "pkcs8", format: "pem" }).toString();
 
 export const trust: readonly DoctorCase[] = [
-  { name: "a missing caBundle", finds: ["GWD401"], objects: [validating(trusting(""))] },
+  { name: "a missing caBundle", finds: ["GWD401"], objects: [validating(withCaBundle(""))] },
   {
     name: "a caBundle that cert-manager has not written yet",
     finds: ["GWD401"],
     objects: [
-      configuration("Validating", "example", [trusting("Cg==")], {
+      configuration("Validating", "example", [withCaBundle("Cg==")], {
         annotations: { "cert-manager.io/inject-ca-from": "webhook-system/webhook" },
       }),
     ],
     snapshot: { complete: true, unread: new Set(["EndpointSlice"]) },
   },
-  { name: "a caBundle that is not PEM", finds: ["GWD402"], objects: trustingAll("CA") },
+  { name: "a caBundle that is not PEM", finds: ["GWD402"], objects: trustingPem("CA") },
   {
     name: "a private key in caBundle",
     finds: ["GWD402"],
-    objects: trustingAll(key + Buffer.from(caBundle, "base64").toString()),
+    objects: trustingPem(key + Buffer.from(caBundle, "base64").toString()),
   },
   {
     name: "an expired CA",
     finds: ["GWD403"],
-    objects: trustingAll(old.ca),
-    served: old.leaf,
+    objects: trustingPem(expiredCa.ca),
+    served: expiredCa.leaf,
   },
   {
     name: "a CA that expires soon",
     finds: ["GWD404"],
-    objects: trustingAll(ending.ca),
-    served: ending.leaf,
+    objects: trustingPem(expiringCa.ca),
+    served: expiringCa.leaf,
   },
   {
     name: "a caBundle with the server certificate instead of its CA",
     finds: ["GWD405"],
-    objects: trustingAll(pinned.leaf),
+    objects: trustingPem(pinned.leaf),
     served: pinned.leaf,
   },
   {
@@ -59,37 +59,37 @@ export const trust: readonly DoctorCase[] = [
   {
     name: "a server certificate that is only for clients",
     finds: ["GWD406"],
-    objects: trustingAll(forClients.ca),
+    objects: trustingPem(forClients.ca),
     served: forClients.leaf,
   },
   {
     name: "a server certificate without subject alternative names",
     finds: ["GWD407"],
-    objects: trustingAll(nameless.ca),
+    objects: trustingPem(nameless.ca),
     served: nameless.leaf,
   },
   {
     name: "a server certificate for another host",
     finds: ["GWD407"],
-    objects: trustingAll(misnamed.ca),
+    objects: trustingPem(misnamed.ca),
     served: misnamed.leaf,
   },
   {
     name: "an expired server certificate",
     finds: ["GWD408"],
-    objects: trustingAll(expired.ca),
+    objects: trustingPem(expired.ca),
     served: expired.leaf,
   },
   {
     name: "a server certificate that expires soon",
     finds: ["GWD409"],
-    objects: trustingAll(soon.ca),
-    served: soon.leaf,
+    objects: trustingPem(expiring.ca),
+    served: expiring.leaf,
   },
   {
     name: "a server certificate with a short RSA key",
     finds: ["GWD410"],
-    objects: trustingAll(smallRsa),
+    objects: trustingPem(smallRsa),
     served: smallRsa,
     snapshot: { now: new Date("2027-01-01T00:00:00Z") },
   },

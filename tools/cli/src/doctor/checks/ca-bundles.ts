@@ -4,7 +4,7 @@ import { type CaBundle, parseCaBundle, getInjector } from "../certificates.ts";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import type { Webhook } from "../webhooks.ts";
 
-const CA_BUNDLE =
+const CA_BUNDLE_DOCS =
   "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/ (clientConfig.caBundle)";
 
 const DAY_MS = 86_400_000;
@@ -14,9 +14,10 @@ const SOON_DAYS = 30;
 export const daysLeft = (certificate: X509Certificate, now: Date): number =>
   Math.floor((certificate.validToDate.getTime() - now.getTime()) / DAY_MS);
 
-export const getDate = (certificate: X509Certificate): string => certificate.validToDate.toISOString().slice(0, 10);
+export const formatExpiry = (certificate: X509Certificate): string =>
+  certificate.validToDate.toISOString().slice(0, 10);
 
-function* bundles({ webhooks }: CheckContext): Iterable<{ webhook: Webhook; bundle: CaBundle }> {
+function* parseBundles({ webhooks }: CheckContext): Iterable<{ webhook: Webhook; bundle: CaBundle }> {
   for (const webhook of webhooks) {
     if (isPlaceholder(webhook)) continue;
     yield { webhook, bundle: parseCaBundle(webhook.client.caBundle) };
@@ -37,7 +38,7 @@ export const caBundleChecks: readonly Check[] = [
     severity: "error",
     title: "caBundle is missing",
     why: "Without caBundle, the API server trusts only public CAs, which don't issue certificates for .svc names. Use --skip if a server or a Job writes the caBundle later.",
-    source: CA_BUNDLE,
+    source: CA_BUNDLE_DOCS,
     fix: `clientConfig:
   caBundle: LS0tLS1CRUdJTi…   # the CA's PEM in base64, or use cert-manager:
 # metadata: { annotations: { cert-manager.io/inject-ca-from: webhook-system/webhook } }`,
@@ -47,10 +48,10 @@ export const caBundleChecks: readonly Check[] = [
         const injector = getInjector(webhook);
         // In a file, the `caBundle` has not been injected yet.
         if (injector !== undefined && !snapshot.complete) continue;
-        const who = injector === undefined ? "" : `: ${injector} requests it, but it was not written`;
-        // The server or a Job can write the `caBundle` later.
+        const detail = injector === undefined ? "" : `: ${injector} requests it, but it was not written`;
+        // For files, only warn, because the server or a Job may write the `caBundle` later.
         const severity = snapshot.complete ? "error" : "warning";
-        yield createProblem(webhook, "/clientConfig", `has no caBundle${who}`, { severity });
+        yield createProblem(webhook, "/clientConfig", `has no caBundle${detail}`, { severity });
       }
     },
   },
@@ -59,10 +60,10 @@ export const caBundleChecks: readonly Check[] = [
     severity: "error",
     title: "invalid caBundle",
     why: "caBundle must contain base64-encoded PEM certificates. The API server accepts other content, but every webhook call then fails. A private key in caBundle is exposed to anyone who can read the webhook configuration.",
-    source: CA_BUNDLE,
+    source: CA_BUNDLE_DOCS,
     fix: "# kubectl create … caBundle: $(base64 -w0 < ca.crt)",
     *find(context) {
-      for (const { webhook, bundle } of bundles(context)) {
+      for (const { webhook, bundle } of parseBundles(context)) {
         if (bundle.problem === undefined) continue;
         yield createProblem(webhook, CA_POINTER, `has a caBundle that ${bundle.problem}`);
       }
@@ -76,10 +77,10 @@ export const caBundleChecks: readonly Check[] = [
     source: "RFC 5280, section 6.1.3",
     fix: "caBundle: LS0tLS1CRUdJTi…   # the new CA; keep the old one until all replicas have new certificates",
     *find(context) {
-      for (const { webhook, bundle } of bundles(context)) {
-        const last = getLast(bundle);
+      for (const { webhook, bundle } of parseBundles(context)) {
+        const last = findLastToExpire(bundle);
         if (last === undefined || last.validToDate > context.now) continue;
-        yield createProblem(webhook, CA_POINTER, `has a caBundle that expired on ${getDate(last)}`);
+        yield createProblem(webhook, CA_POINTER, `has a caBundle that expired on ${formatExpiry(last)}`);
       }
     },
   },
@@ -91,13 +92,13 @@ export const caBundleChecks: readonly Check[] = [
     source: "RFC 5280, section 6.1.3",
     fix: "caBundle: LS0tLS1CRUdJTi…   # the old and new CAs, concatenated",
     *find(context) {
-      for (const { webhook, bundle } of bundles(context)) {
-        const last = getLast(bundle);
+      for (const { webhook, bundle } of parseBundles(context)) {
+        const last = findLastToExpire(bundle);
         if (last === undefined || last.validToDate <= context.now) continue;
         const days = daysLeft(last, context.now);
         if (days > SOON_DAYS) continue;
-        const predicate = `has a caBundle that expires in ${days} days, on ${getDate(last)}`;
-        yield createProblem(webhook, CA_POINTER, predicate);
+        const description = `has a caBundle that expires in ${days} days, on ${formatExpiry(last)}`;
+        yield createProblem(webhook, CA_POINTER, description);
       }
     },
   },
@@ -109,7 +110,7 @@ export const caBundleChecks: readonly Check[] = [
     source: "section 4.2.1.9 of RFC 5280; Go's crypto/x509 (Certificate.Verify)",
     fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issues the certificates, with CA:TRUE",
     *find(context) {
-      for (const { webhook, bundle } of bundles(context)) {
+      for (const { webhook, bundle } of parseBundles(context)) {
         if (bundle.certificates.length === 0 || bundle.certificates.some(canIssue)) continue;
         yield createProblem(webhook, CA_POINTER, "has a caBundle without a CA certificate");
       }
@@ -117,7 +118,6 @@ export const caBundleChecks: readonly Check[] = [
   },
 ];
 
-/** Returns the certificate that expires last. */
-function getLast({ certificates }: CaBundle): X509Certificate | undefined {
+function findLastToExpire({ certificates }: CaBundle): X509Certificate | undefined {
   return certificates.toSorted((a, b) => Number(a.validToDate) - Number(b.validToDate)).at(-1);
 }

@@ -2,7 +2,7 @@ import { type Check, createProblem } from "../check.ts";
 import { isLoopback } from "../../manifests/loopback.ts";
 import type { Webhook } from "../webhooks.ts";
 
-/** Finds the webhook servers with a URL. Several webhooks of one server are returned together, for one finding. */
+/** Yields one webhook per URL origin, so that a server with several webhooks gets a single finding. */
 function* findUrls(webhooks: readonly Webhook[]) {
   const withUrl = webhooks.flatMap((webhook) => {
     const { url } = webhook.client;
@@ -10,8 +10,8 @@ function* findUrls(webhooks: readonly Webhook[]) {
   });
   for (const [first, ...others] of Map.groupBy(withUrl, ({ url }) => url.origin).values()) {
     if (first === undefined) continue;
-    const and = others.length === 0 ? "" : `, as are ${others.length} other webhooks`;
-    yield { ...first, predicate: `is called at ${first.url.href}${and}` };
+    const suffix = others.length === 0 ? "" : `, as are ${others.length} other webhooks`;
+    yield { ...first, description: `is called at ${first.url.href}${suffix}` };
   }
 }
 
@@ -25,9 +25,9 @@ export const clientChecks: readonly Check[] = [
     fix: `clientConfig:
   service: { namespace: webhook-system, name: webhook }`,
     *find({ webhooks }) {
-      for (const { webhook, url, predicate } of findUrls(webhooks)) {
+      for (const { webhook, url, description } of findUrls(webhooks)) {
         if (!isLoopback(url.hostname)) continue;
-        yield createProblem(webhook, "/clientConfig/url", predicate);
+        yield createProblem(webhook, "/clientConfig/url", description);
       }
     },
   },

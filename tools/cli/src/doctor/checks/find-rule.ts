@@ -10,7 +10,7 @@ export function groupByServer({ interceptors }: CheckContext): Interceptor[][] {
 }
 
 /** Finds the first webhook or policy whose rules match a request. Ignores selectors and match conditions. */
-export function ruleFor(
+export function findRule(
   interceptors: readonly Interceptor[],
   request: Request,
   { objects }: CheckContext,
@@ -22,18 +22,4 @@ export function ruleFor(
     if (rule !== undefined) return { interceptor, rule };
   }
   return undefined;
-}
-
-/** Formats a webhook rule as YAML, as an example for the `fix` of a finding. */
-export function ruleYaml(
-  operations: readonly string[],
-  resources: readonly string[],
-  group = "",
-  version = "v1",
-): string {
-  return `rules:
-  - apiGroups: ["${group}"]
-    apiVersions: ["${version}"]
-    operations: [${operations.join(", ")}]
-    resources: [${resources.join(", ")}]`;
 }

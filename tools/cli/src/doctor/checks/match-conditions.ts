@@ -1,9 +1,9 @@
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import type { Interceptor } from "@gatewright/simulator";
-import { meetsCondition, missingField, type Request, requestFor, requestText } from "../request.ts";
+import { meetsCondition, findMissingField, type Request, requestFor, formatRequest } from "../request.ts";
 import { isValidating } from "../webhooks.ts";
-import { ruleFor } from "./find-rule.ts";
-import { conditionsYaml } from "./cluster-recovery.ts";
+import { findRule } from "./find-rule.ts";
+import { conditionsYaml } from "../fixes.ts";
 import { getEssentialNamespaces } from "../outage/scenarios.ts";
 
 /** Example requests with different missing fields. For example, a request for a Node has no namespace. */
@@ -30,23 +30,23 @@ function exampleRequests(interceptor: Interceptor, context: CheckContext): Reque
   const generated = isValidating(interceptor)
     ? []
     : ["v1/pods", "v1/configmaps"].map((resource) => requestFor(resource, { name: "" }));
-  return [...examples, ...generated].filter((request) => ruleFor([interceptor], request, context));
+  return [...examples, ...generated].filter((request) => findRule([interceptor], request, context));
 }
 
 function describe(request: Request): string {
-  const isOfMany = request.name === "" && request.operation === "DELETE";
-  return isOfMany ? `${requestText(request)} of a collection` : requestText(request);
+  const isDeleteCollection = request.name === "" && request.operation === "DELETE";
+  return isDeleteCollection ? `${formatRequest(request)} of a collection` : formatRequest(request);
 }
 
-const OF_USERS = /(?<!\w)(?:object|namespaceObject)\.\??metadata\.\??(?:labels|annotations)\b/;
+const USER_CONTROLLED_METADATA = /(?<!\w)(?:object|namespaceObject)\.\??metadata\.\??(?:labels|annotations)\b/;
 /** Matches `namespaceObject.metadata.labels["kubernetes.io/metadata.name"]` in a CEL expression. */
 const NAMESPACE_NAME = /namespaceObject\.metadata\.labels\[(["'])kubernetes\.io\/metadata\.name\1\]/g;
 
 /** Returns a match condition that selects namespaces by their names, which users cannot change. */
 function selectByNamespace(name: string, isOptIn: boolean, essential: readonly string[]) {
   const names = isOptIn ? ["my-namespace"] : essential;
-  const isIn = `has(request.namespace) && request.namespace in ${JSON.stringify(names)}`;
-  return { name, expression: isOptIn ? isIn : `!(${isIn})` };
+  const inNamespaces = `has(request.namespace) && request.namespace in ${JSON.stringify(names)}`;
+  return { name, expression: isOptIn ? inNamespaces : `!(${inNamespaces})` };
 }
 
 export const conditionChecks: readonly Check[] = [
@@ -60,15 +60,15 @@ export const conditionChecks: readonly Check[] = [
       for (const interceptor of interceptors.filter(isValidating)) {
         for (const condition of interceptor.matchConditions) {
           const { name, expression, pointer } = condition;
-          // Users cannot change the label with the name of a namespace.
-          if (!OF_USERS.test(expression.replaceAll(NAMESPACE_NAME, ""))) continue;
-          const predicate = `has the match condition ${name}, which uses labels or annotations that users can set`;
+          // Ignore a namespace's name label, which users can't change.
+          if (!USER_CONTROLLED_METADATA.test(expression.replaceAll(NAMESPACE_NAME, ""))) continue;
+          const description = `has the match condition ${name}, which uses labels or annotations that users can set`;
           const isOptIn = !meetsCondition(condition, requestFor("v1/pods"));
-          const other = selectByNamespace(name, isOptIn, getEssentialNamespaces(scenarios));
+          const replacement = selectByNamespace(name, isOptIn, getEssentialNamespaces(scenarios));
           const fix = conditionsYaml(
-            interceptor.matchConditions.map((candidate) => (candidate === condition ? other : candidate)),
+            interceptor.matchConditions.map((candidate) => (candidate === condition ? replacement : candidate)),
           );
-          yield createProblem(interceptor, pointer, predicate, { fix });
+          yield createProblem(interceptor, pointer, description, { fix });
         }
       }
     },
@@ -88,11 +88,11 @@ export const conditionChecks: readonly Check[] = [
         const requests = exampleRequests(interceptor, context);
         for (const condition of interceptor.matchConditions) {
           const { name, pointer } = condition;
-          const request = requests.find((candidate) => missingField(condition, candidate) !== undefined);
+          const request = requests.find((candidate) => findMissingField(condition, candidate) !== undefined);
           if (request === undefined) continue;
-          const field = missingField(condition, request);
-          const predicate = `has the match condition ${name}, which reads request.${field}, but ${describe(request)} has no such field`;
-          yield createProblem(interceptor, pointer, predicate);
+          const field = findMissingField(condition, request);
+          const description = `has the match condition ${name}, which reads request.${field}, but ${describe(request)} has no such field`;
+          yield createProblem(interceptor, pointer, description);
         }
       }
     },

@@ -1,4 +1,4 @@
-import { ruleFor } from "./find-rule.ts";
+import { findRule } from "./find-rule.ts";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import { requestFor } from "../request.ts";
 import { getDisplayName, getServer, isValidating } from "../webhooks.ts";
@@ -18,13 +18,13 @@ export const orderingChecks: readonly Check[] = [
     fix: "reinvocationPolicy: IfNeeded",
     *find(context) {
       const pods = requestFor("v1/pods");
-      const mutators = findMutators(context).filter((webhook) => ruleFor([webhook], pods, context));
+      const mutators = findMutators(context).filter((webhook) => findRule([webhook], pods, context));
       for (const [index, webhook] of mutators.entries()) {
         if (webhook.reinvocationPolicy === "IfNeeded") continue;
         const later = mutators.slice(index + 1).find((other) => getServer(other) !== getServer(webhook));
         if (later === undefined) continue;
-        const predicate = `changes pods, but is not reinvoked after ${getDisplayName(later)}`;
-        yield createProblem(webhook, "/reinvocationPolicy", predicate);
+        const description = `changes pods, but is not reinvoked after ${getDisplayName(later)}`;
+        yield createProblem(webhook, "/reinvocationPolicy", description);
       }
     },
   },
@@ -41,8 +41,8 @@ export const orderingChecks: readonly Check[] = [
           operations.some((operation) => ["DELETE", "CONNECT", "*"].includes(operation)),
         );
         if (rule === undefined) continue;
-        const predicate = `is called for ${rule.operations.join(", ")}`;
-        yield createProblem(webhook, `${rule.pointer}/operations`, predicate);
+        const description = `is called for ${rule.operations.join(", ")}`;
+        yield createProblem(webhook, `${rule.pointer}/operations`, description);
       }
     },
   },

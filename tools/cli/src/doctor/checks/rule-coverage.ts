@@ -1,13 +1,13 @@
-import { type Check, createProblem } from "../check.ts";
-import { groupByServer, ruleFor, ruleYaml } from "./find-rule.ts";
+import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
+import { groupByServer, findRule } from "./find-rule.ts";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import type { InterceptorRule } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
-import { requestFor } from "../request.ts";
+import { type Request, requestFor } from "../request.ts";
 import { isNotEnforced, isValidating, isWebhook } from "../webhooks.ts";
 import { findBlockedRequests } from "../outage/outage-report.ts";
 import { getEssentialRequests } from "../outage/scenarios.ts";
-import { exceptRequests } from "./cluster-recovery.ts";
+import { exclusionYaml, ruleYaml } from "../fixes.ts";
 import { namedResources } from "./rules.ts";
 
 export const coverageChecks: readonly Check[] = [
@@ -31,12 +31,12 @@ export const coverageChecks: readonly Check[] = [
           // GWD123 reports a rule whose scope excludes its resource.
           if (served?.namespaced === false && rule.scope === "Namespaced") continue;
           const update = requestFor(key, { operation: "UPDATE" });
-          if (!rule.operations.includes("CREATE") || !canChange(group, resource)) continue;
-          if (ruleFor(interceptors, scoped(update, rule), context) !== undefined) continue;
+          if (!rule.operations.includes("CREATE") || !supportsUpdate(group, resource)) continue;
+          if (findRule(interceptors, withRuleScope(update, rule), context) !== undefined) continue;
           seen.add(resource);
-          const predicate = `receives CREATE of ${resource}, but not UPDATE`;
+          const description = `receives CREATE of ${resource}, but not UPDATE`;
           const severity = resource === "pods" ? "info" : "warning";
-          yield createProblem(interceptor, `${rule.pointer}/operations`, predicate, { severity });
+          yield createProblem(interceptor, `${rule.pointer}/operations`, description, { severity });
         }
       }
     },
@@ -51,9 +51,9 @@ export const coverageChecks: readonly Check[] = [
     *find(context) {
       const workloads = ["deployments", "statefulsets", "daemonsets", "replicasets"];
       for (const interceptors of groupByServer(context)) {
-        if (ruleFor(interceptors, requestFor("v1/pods"), context) !== undefined) continue;
+        if (findRule(interceptors, requestFor("v1/pods"), context) !== undefined) continue;
         const found = workloads.flatMap((workload) => {
-          const match = ruleFor(interceptors, requestFor(`apps/v1/${workload}`), context);
+          const match = findRule(interceptors, requestFor(`apps/v1/${workload}`), context);
           return match === undefined ? [] : [{ ...match, workload }];
         });
         const [first] = found;
@@ -72,18 +72,22 @@ export const coverageChecks: readonly Check[] = [
       "With failurePolicy Ignore, the webhook fails open: the API server allows any request that doesn't get a " +
       "response in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these " +
       "requests instead.",
-    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/",
+    source: GOOD_PRACTICES,
     fix: "failurePolicy: Fail",
     *find(context) {
-      const ofServers = context.scenarios.filter(({ id }) => id.startsWith("serving-pods:"));
-      const essential = [...getEssentialRequests(context.scenarios), ...ofServers.flatMap(({ requests }) => requests)];
+      const serverStartups = context.scenarios.filter(({ id }) => id.startsWith("serving-pods:"));
+      const essential = [
+        ...getEssentialRequests(context.scenarios),
+        ...serverStartups.flatMap(({ requests }) => requests),
+      ];
       for (const interceptor of context.interceptors.filter(isValidating)) {
         if (interceptor.failurePolicy !== "Ignore" || isNotEnforced(interceptor)) continue;
-        const then = interceptor.client === undefined ? "its expressions fail" : "it does not respond";
-        const strict = isWebhook(interceptor) ? [{ ...interceptor, failurePolicy: "Fail" }] : [];
-        const rejected = findBlockedRequests(strict, essential, context).flatMap((blocked) => blocked.rejected);
-        const fix = ["failurePolicy: Fail", exceptRequests(interceptor, rejected)].join("\n").trimEnd();
-        yield createProblem(interceptor, "/failurePolicy", `denies nothing while ${then}`, { fix });
+        const failure = interceptor.client === undefined ? "its expressions fail" : "it does not respond";
+        // The fix must not cause a lockout, so it excludes the essential requests that `Fail` would block.
+        const failingClosed = isWebhook(interceptor) ? [{ ...interceptor, failurePolicy: "Fail" }] : [];
+        const rejected = findBlockedRequests(failingClosed, essential, context).flatMap((blocked) => blocked.rejected);
+        const fix = ["failurePolicy: Fail", exclusionYaml(interceptor, rejected)].join("\n").trimEnd();
+        yield createProblem(interceptor, "/failurePolicy", `denies nothing while ${failure}`, { fix });
       }
     },
   },
@@ -105,7 +109,7 @@ spec:
       const bound = new Set(objects.all(kind).map(({ object }) => getPath(object, "spec", "policyName")));
       for (const interceptor of interceptors) {
         if (interceptor.client !== undefined || bound.has(interceptor.name)) continue;
-        // The binding can be in another file.
+        // For files, only warn, because the binding may be in another file.
         const severity = objects.complete ? "error" : "warning";
         yield createProblem(interceptor, "", "has no binding", { severity });
       }
@@ -128,11 +132,11 @@ spec:
 ];
 
 /** Adds the namespace `default` to a request if the webhook rule matches only namespaced resources. */
-function scoped(request: ReturnType<typeof requestFor>, rule: InterceptorRule) {
+function withRuleScope(request: Request, rule: InterceptorRule): Request {
   return rule.scope === "Namespaced" ? { ...request, namespace: "default" } : request;
 }
 
 /** Returns whether a resource supports UPDATE. Bindings and reviews, such as TokenReviews, support only CREATE. */
-function canChange(group: string, resource: string): boolean {
+function supportsUpdate(group: string, resource: string): boolean {
   return !/^auth(?:entication|orization)\.k8s\.io$/.test(group) && resource !== "bindings";
 }

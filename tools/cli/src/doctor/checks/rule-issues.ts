@@ -18,30 +18,46 @@ export interface RuleIssue {
 
 /** Finds the parts of a webhook rule that match no request, such as the resource `pod` or CREATE for `pods/exec`. */
 export function findRuleIssues(rule: AnyRule, served: readonly ServedResource[]): RuleIssue[] {
-  const resources = rule.resources.map((pattern) => checkResource(rule, pattern, served));
-  const issues = resources.flatMap((result) => ("problem" in result ? [result] : []));
+  const results = rule.resources.map((pattern) => checkResource(rule, pattern, served));
+  const issues = results.flatMap(({ issue }) => issue ?? []);
   if (issues.length > 0) return issues;
-  const matched = resources.flatMap((result) => ("problem" in result ? [] : result));
+  const matched = results.flatMap((result) => result.matched);
+  return [checkOperations(rule, matched, served), checkScope(rule, matched, served)].filter(
+    (issue) => issue !== undefined,
+  );
+}
+
+function checkOperations(
+  rule: AnyRule,
+  matched: readonly ResourceParts[],
+  served: readonly ServedResource[],
+): RuleIssue | undefined {
   const names = rule.resources.join(", ");
   const operations = [...new Set(matched.flatMap((parts) => listOperations(parts, served)))];
   if (operations.length === 0) {
     const problem = `the API server calls no webhook for ${names}`;
-    issues.push({ field: "resources", problem, instead: {}, severity: "error" });
-  } else if (rule.operations.every((operation) => operation !== "*" && !operations.includes(operation))) {
-    const problem = `requests for ${names} are never ${rule.operations.join(" or ")}`;
-    issues.push({ field: "operations", problem, instead: { operations }, severity: "error" });
+    return { field: "resources", problem, instead: {}, severity: "error" };
   }
+  if (rule.operations.some((operation) => operation === "*" || operations.includes(operation))) return undefined;
+  const problem = `requests for ${names} are never ${rule.operations.join(" or ")}`;
+  return { field: "operations", problem, instead: { operations }, severity: "error" };
+}
+
+function checkScope(
+  rule: AnyRule,
+  matched: readonly ResourceParts[],
+  served: readonly ServedResource[],
+): RuleIssue | undefined {
   const scopes = matched.flatMap(({ group, resource }) => {
     const found = served.filter((entry) => entry.group === group && (resource === "*" || entry.resource === resource));
-    return found.length === 0 ? ["*"] : found.map(({ namespaced }) => (namespaced ? "Namespaced" : "Cluster"));
+    // An unknown resource could have either scope.
+    if (found.length === 0) return ["*"];
+    return found.map(({ namespaced }) => (namespaced ? "Namespaced" : "Cluster"));
   });
   const { scope = "*" } = rule;
-  if (scope !== "*" && !scopes.includes("*") && !scopes.includes(scope)) {
-    const instead = { scope: scopes[0] ?? "*" };
-    const problem = `the scope of ${names} is not ${scope}`;
-    issues.push({ field: "scope", problem, instead, severity: "error" });
-  }
-  return issues;
+  if (scope === "*" || scopes.includes("*") || scopes.includes(scope)) return undefined;
+  const problem = `the scope of ${rule.resources.join(", ")} is not ${scope}`;
+  return { field: "scope", problem, instead: { scope: scopes[0] ?? "*" }, severity: "error" };
 }
 
 /** Returns the resources that a pattern such as `pods/*` selects in the rule's groups and versions, or the issue. */
@@ -49,28 +65,29 @@ function checkResource(
   rule: AnyRule,
   pattern: string,
   served: readonly ServedResource[],
-): readonly ResourceParts[] | RuleIssue {
+): { matched: readonly ResourceParts[]; issue?: RuleIssue } {
   const [resource = "", subresource] = pattern.split("/");
   const all = rule.apiGroups.flatMap((group) =>
     rule.apiVersions.map((version) => ({ group, version, resource, subresource })),
   );
   const checked = all.map((parts) => ({ parts, issue: findResourceIssue(parts, served) }));
-  const correct = checked.filter(({ issue }) => issue === undefined);
-  const found = checked.find(({ issue }) => issue?.severity === "error") ?? checked[0];
-  if (correct.length > 0 || found?.issue === undefined) return correct.map(({ parts }) => parts);
-  const { problem, severity, instead } = found.issue;
-  const { group, version } = instead;
-  const name = [instead.resource ?? resource, instead.subresource ?? subresource].filter(Boolean).join("/");
-  const field = version !== undefined ? "apiVersions" : group !== undefined ? "apiGroups" : "resources";
-  return {
-    field,
-    problem,
-    severity,
-    instead: {
-      ...(group !== undefined && { apiGroups: [group] }),
-      ...(version !== undefined && { apiVersions: [version] }),
-      // A rule with other resources needs a second rule for this resource.
-      ...((name !== pattern || rule.resources.length > 1) && { resources: [name] }),
-    },
-  };
+  const matched = checked.filter(({ issue }) => issue === undefined).map(({ parts }) => parts);
+  const worst = checked.find(({ issue }) => issue?.severity === "error") ?? checked[0];
+  if (matched.length > 0 || worst?.issue === undefined) return { matched };
+
+  const { problem, severity, instead: suggested } = worst.issue;
+  const instead: { apiGroups?: string[]; apiVersions?: string[]; resources?: string[] } = {};
+  let field: RuleIssue["field"] = "resources";
+  if (suggested.group !== undefined) {
+    field = "apiGroups";
+    instead.apiGroups = [suggested.group];
+  }
+  if (suggested.version !== undefined) {
+    field = "apiVersions";
+    instead.apiVersions = [suggested.version];
+  }
+  const name = [suggested.resource ?? resource, suggested.subresource ?? subresource].filter(Boolean).join("/");
+  // If the rule has other resources, name this one even if it's unchanged, because it needs a separate rule.
+  if (name !== pattern || rule.resources.length > 1) instead.resources = [name];
+  return { matched, issue: { field, problem, severity, instead } };
 }

@@ -1,11 +1,10 @@
 import { matchesResource, resourceKey } from "@gatewright/core/k8s";
-import { type Check, createProblem } from "../check.ts";
+import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { joinExamples } from "../finding.ts";
 import type { Interceptor, InterceptorRule } from "@gatewright/simulator";
 import type { Inventory } from "../inventory.ts";
 import { matchesInterceptorRule, requestFor } from "../request.ts";
-import { ruleYaml } from "./find-rule.ts";
-import { GOOD_PRACTICES } from "./cluster-recovery.ts";
+import { ruleYaml } from "../fixes.ts";
 import { findRuleIssues, type RuleIssue } from "./rule-issues.ts";
 
 const API_RULES = "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
@@ -17,10 +16,8 @@ export function* namedResources(interceptors: readonly Interceptor[], objects: I
       for (const pattern of rule.resources) {
         const [resource = "", subresource = ""] = pattern.split("/");
         if (group === "*" || resource === "*" || resource === "") continue;
-        const [version = "v1"] = [
-          ...rule.apiVersions.filter((apiVersion) => apiVersion !== "*"),
-          ...stableVersions(objects, group, resource),
-        ];
+        const namedVersion = rule.apiVersions.find((apiVersion) => apiVersion !== "*");
+        const version = namedVersion ?? stableVersions(objects, group, resource)[0] ?? "v1";
         const key = resourceKey({ group, resource }, version);
         yield { interceptor, rule, group, resource, subresource, key };
       }
@@ -37,7 +34,7 @@ function* getRules(
 /** Returns the stable API versions of a resource, such as `v1`. If no version is stable, returns all versions. */
 function stableVersions(objects: Inventory, group: string, resource: string): readonly string[] {
   const versions = objects.resource(group, resource)?.versions ?? [];
-  // Kubernetes disables beta versions by default.
+  // Prefer stable versions, because Kubernetes disables beta versions by default.
   const stable = versions.filter((version) => /^v\d+$/.test(version));
   return stable.length > 0 ? stable : versions;
 }
@@ -60,18 +57,18 @@ export const ruleChecks: readonly Check[] = [
       );
       for (const { interceptor, rule } of getRules(interceptors)) {
         if (interceptor.matchPolicy !== "Exact") continue;
-        const any = { ...rule, operations: ["*"] };
+        const anyOperation = { ...rule, operations: ["*"] };
         const missed = requests.filter(
           (request) =>
-            matchesInterceptorRule(any, request, objects, "Equivalent") &&
-            !matchesInterceptorRule(any, request, objects, "Exact"),
+            matchesInterceptorRule(anyOperation, request, objects, "Equivalent") &&
+            !matchesInterceptorRule(anyOperation, request, objects, "Exact"),
         );
         if (missed.length === 0) continue;
         const texts = missed.map(
           ({ group, version, resource }) => `${resource} of ${group === "" ? "" : `${group}/`}${version}`,
         );
-        const predicate = `does not receive ${joinExamples([...new Set(texts)])}`;
-        yield createProblem(interceptor, rule.pointer, predicate);
+        const description = `does not receive ${joinExamples([...new Set(texts)])}`;
+        yield createProblem(interceptor, rule.pointer, description);
       }
     },
   },
@@ -121,15 +118,15 @@ function issueCheck(fields: readonly RuleIssue["field"][], check: Omit<Check, "f
     *find({ interceptors, objects }) {
       for (const { interceptor, rule } of getRules(interceptors)) {
         const { apiGroups, apiVersions, resources, operations } = rule;
-        // The API server rejects empty lists.
+        // Skip rules with an empty list, which the API server rejects anyway.
         if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0)) continue;
         const issues = findRuleIssues(rule, objects.resources);
         for (const { field, problem, instead, severity } of issues) {
           if (!fields.includes(field)) continue;
           const fix = Object.entries(instead).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
           const pointer = `${rule.pointer}/${field}`;
-          const changes = { severity, ...(fix.length > 0 && { fix: fix.join("\n") }) };
-          yield createProblem(interceptor, pointer, `has an invalid rule: ${problem}`, changes);
+          const overrides = { severity, ...(fix.length > 0 && { fix: fix.join("\n") }) };
+          yield createProblem(interceptor, pointer, `has an invalid rule: ${problem}`, overrides);
         }
       }
     },
@@ -154,8 +151,8 @@ export const wildcardChecks: readonly Check[] = [
           ({ apiGroups, resources }) => apiGroups.includes("*") && matchesResource(resources, "*", ""),
         );
         if (rule === undefined || webhook.failurePolicy === "Ignore") continue;
-        const predicate = "receives all resources, and blocks them during an outage";
-        yield createProblem(webhook, rule.pointer, predicate);
+        const description = "receives all resources, and blocks them during an outage";
+        yield createProblem(webhook, rule.pointer, description);
       }
     },
   },

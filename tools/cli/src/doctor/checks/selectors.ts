@@ -10,17 +10,17 @@ import {
   toSelector,
 } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
-import { matchesInterceptorRule, type Request, requestFor, requestText } from "../request.ts";
+import { matchesInterceptorRule, type Request, requestFor, formatRequest } from "../request.ts";
 import { getDisplayName, isValidating } from "../webhooks.ts";
 import { createLocation, getLocation } from "../location.ts";
-import { ruleFor } from "./find-rule.ts";
+import { findRule } from "./find-rule.ts";
 import { getEssentialNamespaces } from "../outage/scenarios.ts";
-import { conditionsYaml, excludeNamespaces, selectorYaml } from "./cluster-recovery.ts";
+import { conditionsYaml, excludeNamespaces, selectorYaml } from "../fixes.ts";
 
 const MATCHING = "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/";
 
 /** Requests for a pod, such as evictions, that do not contain the labels of the pod. */
-const labelless: readonly Request[] = [
+const requestsWithoutPodLabels: readonly Request[] = [
   requestFor("v1/pods/eviction"),
   requestFor("v1/pods/binding"),
   ...["exec", "attach", "portforward", "proxy"].map((subresource) =>
@@ -36,38 +36,40 @@ const BINDING = "ValidatingAdmissionPolicyBinding";
  * Finds selectors by which users can exclude objects from webhooks and policies. Policies also have selectors in their
  * bindings.
  */
-function* findOpenSelectors(context: CheckContext, field: SelectorField): Iterable<Problem> {
-  const { interceptors, objects } = context;
-  for (const interceptor of interceptors.filter(isValidating)) {
+function* findBypassableSelectors(context: CheckContext, field: SelectorField): Iterable<Problem> {
+  for (const interceptor of context.interceptors.filter(isValidating)) {
     // The API server does not store the objects of this group, so users gain nothing if they exclude them.
     const isNotStored = ({ apiGroups }: InterceptorRule) => apiGroups.join() === "authentication.k8s.io";
     if (interceptor.rules.length > 0 && interceptor.rules.every(isNotStored)) continue;
     const title = getDisplayName(interceptor);
     const where = getLocation(interceptor, selectorPointer(interceptor, field));
     const fix = selectByNames(interceptor, context);
-    yield* describeSelector(field, interceptor[field], where, title, fix);
-    if (interceptor.client !== undefined) continue;
-    const bindings = objects
-      .all(BINDING)
-      .filter(({ object }) => getPath(object, "spec", "policyName") === interceptor.name);
-    const getSelector = ({ object }: NamedObject, selectorField: SelectorField) =>
-      toSelector(getPath(object, "spec", "matchResources", selectorField));
-    const isForAll = (object: NamedObject) =>
-      getSelector(object, "namespaceSelector").length + getSelector(object, "objectSelector").length === 0;
-    // A binding without selectors covers everything that the other bindings leave out.
-    if (bindings.some(isForAll)) continue;
-    for (const binding of bindings) {
-      const { sourceObject, name } = binding;
-      const where = createLocation(sourceObject, `${BINDING}/${name}`, `/spec/matchResources/${field}`);
-      const selector = getSelector(binding, field);
-      const selectors = { namespaceSelector: [], objectSelector: [], [field]: selector };
-      const fix = selectByNames({ ...interceptor, ...selectors }, context);
-      yield* describeSelector(field, selector, where, `${title}, bound by ${name},`, fix);
-    }
+    yield* checkSelector(field, interceptor[field], where, title, fix);
+    if (interceptor.client === undefined) yield* checkBindings(interceptor, field, context);
   }
 }
 
-function describeSelector(
+function* checkBindings(policy: Interceptor, field: SelectorField, context: CheckContext): Iterable<Problem> {
+  const bindings = context.objects
+    .all(BINDING)
+    .filter(({ object }) => getPath(object, "spec", "policyName") === policy.name);
+  const getSelector = ({ object }: NamedObject, selectorField: SelectorField) =>
+    toSelector(getPath(object, "spec", "matchResources", selectorField));
+  const selectsEverything = (object: NamedObject) =>
+    getSelector(object, "namespaceSelector").length + getSelector(object, "objectSelector").length === 0;
+  // A binding without selectors covers everything that the other bindings leave out.
+  if (bindings.some(selectsEverything)) return;
+  for (const binding of bindings) {
+    const { sourceObject, name } = binding;
+    const where = createLocation(sourceObject, `${BINDING}/${name}`, `/spec/matchResources/${field}`);
+    const selector = getSelector(binding, field);
+    const selectors = { namespaceSelector: [], objectSelector: [], [field]: selector };
+    const fix = selectByNames({ ...policy, ...selectors }, context);
+    yield* checkSelector(field, selector, where, `${getDisplayName(policy)}, bound by ${name},`, fix);
+  }
+}
+
+function checkSelector(
   field: SelectorField,
   selector: Selector,
   where: Location,
@@ -75,48 +77,53 @@ function describeSelector(
   fix: string,
 ): Problem[] {
   const isObject = field === "objectSelector";
-  // Users cannot change the label with the name of a namespace.
-  const open = selector.filter(({ key }) => isObject || key !== NAME_LABEL);
-  if (open.length === 0) return [];
+  // Ignore a namespace's name label, which users can't change.
+  const userControlled = selector.filter(({ key }) => isObject || key !== NAME_LABEL);
+  if (userControlled.length === 0) return [];
   const excluded = isObject ? "an object" : "a namespace";
-  const how = matchesLabels(open, {}) ? "with another label" : "without these labels";
-  const what = `${title} selects ${formatSelector(open)}: ${excluded} ${how} is excluded`;
+  const how = matchesLabels(userControlled, {}) ? "with another label" : "without these labels";
+  const what = `${title} selects ${formatSelector(userControlled)}: ${excluded} ${how} is excluded`;
   return [{ where, what, fix }];
 }
 
 /**
- * Returns selectors in YAML that select namespaces by their names, which users cannot change. They do not let an outage
- * of the webhook block more operations of the cluster.
+ * Returns a fix that selects namespaces by name, which users can't change. The fix doesn't make an outage of the webhook
+ * block any additional cluster operation.
  */
-function selectByNames(interceptor: Interceptor, { objects, scenarios }: CheckContext): string {
+function selectByNames(interceptor: Interceptor, context: CheckContext): string {
+  const { objects, scenarios } = context;
   const { namespaceSelector, objectSelector } = interceptor;
-  const [closed = [], open = []] = [true, false].map((isClosed) =>
-    namespaceSelector.filter(({ key }) => (key === NAME_LABEL) === isClosed),
+  const byName = namespaceSelector.filter(({ key }) => key === NAME_LABEL);
+  const byLabel = namespaceSelector.filter(({ key }) => key !== NAME_LABEL);
+  const namespaces = objects.all("Namespace").map(({ name }) => name);
+  const { selected = [], unselected = [] } = Object.groupBy(namespaces, (name) =>
+    matchesLabels(namespaceSelector, objects.namespaceLabels(name)) ? "selected" : "unselected",
   );
-  const isOptIn = !matchesLabels([...open, ...objectSelector], {});
-  const known = objects
-    .all("Namespace")
-    .map(({ name }) => name)
-    .filter((name) => matchesLabels(namespaceSelector, objects.namespaceLabels(name)) === isOptIn);
-  const isNamespaceOptIn = !matchesLabels(open, {});
-  const included = isNamespaceOptIn && known.length > 0 ? known : ["my-namespace"];
-  const excluded = [...getEssentialNamespaces(scenarios), ...known];
-  const selector = isOptIn
-    ? [{ key: NAME_LABEL, operator: "In", values: included }]
-    : excludeNamespaces(closed, excluded);
-  const lines = [selectorYaml(selector)];
-  if (objectSelector.length > 0) lines.unshift("objectSelector: {}");
-  const isClusterScoped = scenarios
-    .flatMap(({ requests }) => requests)
-    .filter(({ namespace, resource }) => namespace === "" && resource !== "namespaces")
-    .some((request) =>
-      interceptor.rules.some((rule) => matchesInterceptorRule(rule, request, objects, interceptor.matchPolicy)),
-    );
-  if (isOptIn && objectSelector.length > 0 && isClusterScoped) {
-    const expression = 'has(request.namespace) || has(request.name) && request.name in ["my-name"]';
-    lines.push(conditionsYaml([...interceptor.matchConditions, { name: "by-name", expression }]));
+  const lines = objectSelector.length > 0 ? ["objectSelector: {}"] : [];
+  if (isOptIn([...byLabel, ...objectSelector])) {
+    const values = isOptIn(byLabel) && selected.length > 0 ? selected : ["my-namespace"];
+    lines.push(selectorYaml([{ key: NAME_LABEL, operator: "In", values }]));
+    // A namespaceSelector doesn't apply to cluster-scoped objects, so select those with a match condition.
+    if (objectSelector.length > 0 && matchesClusterScopedRequests(interceptor, context)) {
+      const expression = 'has(request.namespace) || has(request.name) && request.name in ["my-name"]';
+      lines.push(conditionsYaml([...interceptor.matchConditions, { name: "by-name", expression }]));
+    }
+  } else {
+    lines.push(selectorYaml(excludeNamespaces(byName, [...getEssentialNamespaces(scenarios), ...unselected])));
   }
   return lines.join("\n");
+}
+
+/** Returns whether a selector excludes objects that have no labels. */
+function isOptIn(selector: Selector): boolean {
+  return !matchesLabels(selector, {});
+}
+
+function matchesClusterScopedRequests(interceptor: Interceptor, context: CheckContext): boolean {
+  return context.scenarios
+    .flatMap(({ requests }) => requests)
+    .filter(({ namespace, resource }) => namespace === "" && resource !== "namespaces")
+    .some((request) => findRule([interceptor], request, context) !== undefined);
 }
 
 const selectorPointer = (interceptor: Interceptor, which: SelectorField) =>
@@ -133,7 +140,7 @@ export const selectorChecks: readonly Check[] = [
       const { interceptors, objects } = context;
       for (const interceptor of interceptors) {
         if (interceptor.objectSelector.length === 0) continue;
-        const missed = labelless.filter((request) => {
+        const missed = requestsWithoutPodLabels.filter((request) => {
           const isNamed = interceptor.rules.some(
             (rule) =>
               rule.resources.includes(`pods/${request.subresource}`) &&
@@ -145,7 +152,7 @@ export const selectorChecks: readonly Check[] = [
         yield createProblem(
           interceptor,
           selectorPointer(interceptor, "objectSelector"),
-          `never receives ${missed.map(requestText).join(", ")}, because these objects do not match ${formatSelector(interceptor.objectSelector)}`,
+          `never receives ${missed.map(formatRequest).join(", ")}, because these objects do not match ${formatSelector(interceptor.objectSelector)}`,
           { fix: selectByNames(interceptor, context) },
         );
       }
@@ -157,7 +164,7 @@ export const selectorChecks: readonly Check[] = [
     title: "users can bypass the objectSelector",
     why: "Users control the labels on their objects, so they can opt out of the webhook. Use --skip if your software ignores the excluded objects.",
     source: `${MATCHING} ("Matching requests: objectSelector")`,
-    find: (context) => findOpenSelectors(context, "objectSelector"),
+    find: (context) => findBypassableSelectors(context, "objectSelector"),
   },
   {
     id: "GWD112-namespace-incoming-labels",
@@ -170,7 +177,7 @@ export const selectorChecks: readonly Check[] = [
         const keys = interceptor.namespaceSelector.map(({ key }) => key).filter((key) => key !== NAME_LABEL);
         if (!isValidating(interceptor) || keys.length === 0) continue;
         const writes = [requestFor("v1/namespaces"), requestFor("v1/namespaces", { operation: "UPDATE" })];
-        if (!writes.some((request) => ruleFor([interceptor], request, context))) continue;
+        if (!writes.some((request) => findRule([interceptor], request, context))) continue;
         yield createProblem(
           interceptor,
           selectorPointer(interceptor, "namespaceSelector"),
@@ -186,6 +193,6 @@ export const selectorChecks: readonly Check[] = [
     title: "the namespaceSelector uses labels that users can set",
     why: "Users who can label a namespace can exclude its objects from the webhook. Use --skip if another webhook protects the label, for example Gatewright with the namespace-tenancy plugin and protectedKeys.",
     source: `${MATCHING} ("Matching requests: namespaceSelector")`,
-    find: (context) => findOpenSelectors(context, "namespaceSelector"),
+    find: (context) => findBypassableSelectors(context, "namespaceSelector"),
   },
 ];

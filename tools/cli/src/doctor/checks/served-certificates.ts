@@ -3,31 +3,32 @@ import { findTrustError, readCertificates, type TrustError } from "@gatewright/c
 import { getCalledHost } from "@gatewright/kubernetes/certificates";
 import { uniqueBy } from "../unique-by.ts";
 import type { Webhook } from "../webhooks.ts";
-import { parseCaBundle, servedKey } from "../certificates.ts";
+import { parseCaBundle, getServerAddress } from "../certificates.ts";
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
-import { getDate, daysLeft } from "./ca-bundles.ts";
+import { formatExpiry, daysLeft } from "./ca-bundles.ts";
 
 /** `gatewright doctor` warns about a server certificate that expires in this number of days or less. */
 const SOON_DAYS = 14;
+const MIN_RSA_BITS = 2048;
 
-interface Serving {
+interface ServedCertificate {
   readonly webhook: Webhook;
   readonly chain: string;
   readonly leaf: X509Certificate;
 }
 
 /** Returns the webhooks whose server has a known certificate. */
-function findServings({ webhooks, served }: CheckContext): Serving[] {
+function listByWebhook({ webhooks, served }: CheckContext): ServedCertificate[] {
   return webhooks.flatMap((webhook) => {
-    const chain = served.get(servedKey(webhook)) ?? "";
+    const chain = served.get(getServerAddress(webhook)) ?? "";
     const [leaf] = readCertificates(chain).certificates;
     return leaf === undefined ? [] : [{ webhook, chain, leaf }];
   });
 }
 
 /** Returns one webhook for each server with a known certificate. */
-const findServers = (context: CheckContext): Serving[] =>
-  uniqueBy(findServings(context), ({ webhook }) => servedKey(webhook));
+const listByServer = (context: CheckContext): ServedCertificate[] =>
+  uniqueBy(listByWebhook(context), ({ webhook }) => getServerAddress(webhook));
 
 const decode = (base64: string): string => Buffer.from(base64, "base64").toString("utf8");
 
@@ -36,7 +37,7 @@ const decode = (base64: string): string => Buffer.from(base64, "base64").toStrin
  * expired `caBundle`.
  */
 function* findRejectedCertificates(
-  served: Iterable<Serving>,
+  served: Iterable<ServedCertificate>,
   at: Date,
   rules: readonly TrustError["rule"][],
 ): Iterable<Problem> {
@@ -50,8 +51,8 @@ function* findRejectedCertificates(
       at,
     });
     if (rejection === undefined || !rules.includes(rejection.rule)) continue;
-    const predicate = `has a certificate that the API server rejects: ${rejection.message}`;
-    yield createProblem(webhook, "/clientConfig", predicate);
+    const description = `has a certificate that the API server rejects: ${rejection.message}`;
+    yield createProblem(webhook, "/clientConfig", description);
   }
 }
 
@@ -63,7 +64,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "All webhook calls fail with an x509 error.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go's crypto/x509 (Certificate.Verify)",
     fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issued the server's certificate",
-    find: (context) => findRejectedCertificates(findServings(context), context.now, ["issuer", "content"]),
+    find: (context) => findRejectedCertificates(listByWebhook(context), context.now, ["issuer", "content"]),
   },
   {
     id: "GWD407-wrong-name",
@@ -72,7 +73,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "The certificate needs the subject alternative name SERVICE.NAMESPACE.svc. The API server ignores the Common Name.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go 1.15 release notes (crypto/x509)",
     fix: "# in the cert-manager Certificate\ndnsNames: [webhook.webhook-system.svc]",
-    find: (context) => findRejectedCertificates(findServers(context), context.now, ["name"]),
+    find: (context) => findRejectedCertificates(listByServer(context), context.now, ["name"]),
   },
   {
     id: "GWD408-served-expired",
@@ -81,7 +82,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "All webhook calls fail.",
     source: "RFC 5280, section 6.1.3",
     fix: "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself",
-    find: (context) => findRejectedCertificates(findServers(context), context.now, ["dates"]),
+    find: (context) => findRejectedCertificates(listByServer(context), context.now, ["dates"]),
   },
   {
     id: "GWD409-served-expires-soon",
@@ -91,12 +92,12 @@ export const servedCertificateChecks: readonly Check[] = [
     source: "RFC 5280, section 6.1.3",
     fix: "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself",
     *find(context) {
-      for (const { webhook, leaf } of findServers(context)) {
+      for (const { webhook, leaf } of listByServer(context)) {
         if (leaf.validToDate <= context.now) continue;
         const days = daysLeft(leaf, context.now);
         if (days > SOON_DAYS) continue;
-        const predicate = `has a certificate that expires in ${days} days, on ${getDate(leaf)}`;
-        yield createProblem(webhook, "/clientConfig", predicate);
+        const description = `has a certificate that expires in ${days} days, on ${formatExpiry(leaf)}`;
+        yield createProblem(webhook, "/clientConfig", description);
       }
     },
   },
@@ -108,12 +109,12 @@ export const servedCertificateChecks: readonly Check[] = [
     source: "crypto/rsa (Go 1.24 release notes); NIST SP 800-57",
     fix: "privateKey: { algorithm: ECDSA, size: 256 }",
     *find(context) {
-      for (const { webhook, leaf } of findServers(context)) {
+      for (const { webhook, leaf } of listByServer(context)) {
         const { asymmetricKeyType, asymmetricKeyDetails } = leaf.publicKey;
         const bits = asymmetricKeyDetails?.modulusLength;
-        if (asymmetricKeyType !== "rsa" || bits === undefined || bits >= 2048) continue;
-        const predicate = `has a certificate with an RSA key of ${bits} bits`;
-        yield createProblem(webhook, "/clientConfig", predicate);
+        if (asymmetricKeyType !== "rsa" || bits === undefined || bits >= MIN_RSA_BITS) continue;
+        const description = `has a certificate with an RSA key of ${bits} bits`;
+        yield createProblem(webhook, "/clientConfig", description);
       }
     },
   },

@@ -1,32 +1,31 @@
 import { matchesLabels } from "@gatewright/core/k8s";
-import { type Check, type CheckContext, createProblem } from "../check.ts";
+import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { createLocation } from "../location.ts";
 import { type NamedObject, toSelector } from "@gatewright/simulator";
 import { asArray, asNumber, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import { type Inventory, findBackend, findEndpointSlices, getReadyAddresses, type Workload } from "../inventory.ts";
 import { uniqueBy } from "../unique-by.ts";
 import { getDisplayName, type Webhook } from "../webhooks.ts";
-import { servedKey } from "../certificates.ts";
-import { GOOD_PRACTICES } from "./cluster-recovery.ts";
+import { getServerAddress } from "../certificates.ts";
 
-const CLIENT =
+const CLIENT_CONFIG_DOCS =
   "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/ (clientConfig)";
 
 const SERVICE_POINTER = "/clientConfig/service";
 
 /** Returns one webhook for each port of a Service, so that no problem is reported twice. */
-function servedWebhooks(context: CheckContext) {
-  return uniqueBy(context.webhooks, servedKey).flatMap((webhook) => {
+function listServiceBackends(context: CheckContext) {
+  return uniqueBy(context.webhooks, getServerAddress).flatMap((webhook) => {
     const { service: reference } = webhook.client;
-    const serving = findBackend(webhook, context.objects);
-    if (reference === undefined || serving === undefined) return [];
+    const backend = findBackend(webhook, context.objects);
+    if (reference === undefined || backend === undefined) return [];
     const title = `Service ${reference.namespace}/${reference.name}`;
-    return [{ webhook, reference, title, ...serving }];
+    return [{ webhook, reference, title, ...backend }];
   });
 }
 
 /** Returns the workloads of webhooks with failurePolicy Fail, each with one of its webhooks. */
-function neededWorkloads(context: CheckContext): Map<Workload, Webhook> {
+function findFailClosedWorkloads(context: CheckContext): Map<Workload, Webhook> {
   const needed = new Map<Workload, Webhook>();
   for (const webhook of context.webhooks) {
     if (webhook.failurePolicy === "Ignore") continue;
@@ -39,22 +38,24 @@ function neededWorkloads(context: CheckContext): Map<Workload, Webhook> {
 
 const objectName = ({ kind, namespace, name }: NamedObject) => `${kind}/${namespace}/${name}`;
 
-/** Returns the problem of a Service port for a message, such as `does not have the port 8443`. */
-function portProblem(service: NamedObject, port: number, workloads: readonly Workload[]): string | undefined {
+/** Describes what is wrong with a Service port, such as `does not have the port 8443`. */
+function findPortProblem(service: NamedObject, port: number, workloads: readonly Workload[]): string | undefined {
   const ports = asArray(getPath(service.object, "spec", "ports"));
   const found = ports.find((item) => asNumber(getPath(item, "port")) === port);
   const numbers = ports.flatMap((item) => asNumber(getPath(item, "port")) ?? []);
-  if (found === undefined)
-    return `does not have the port ${port}${numbers.length > 0 ? `, only ${numbers.join(", ")}` : ""}`;
+  if (found === undefined) {
+    const available = numbers.length > 0 ? `, only ${numbers.join(", ")}` : "";
+    return `does not have the port ${port}${available}`;
+  }
   const target = asString(getPath(found, "targetPort"));
   if (target === undefined || workloads.length === 0) return undefined;
-  const named = workloads.flatMap(({ podSpec }) => {
+  const portNames = workloads.flatMap(({ podSpec }) => {
     const containers = ["containers", "initContainers"].flatMap((key) => asArray(getPath(podSpec, key)));
     return containers.flatMap((container) =>
       asArray(getPath(container, "ports")).map((containerPort) => asString(getPath(containerPort, "name"))),
     );
   });
-  return named.includes(target)
+  return portNames.includes(target)
     ? undefined
     : `has the target port ${target}, but no container has a port with this name`;
 }
@@ -65,7 +66,7 @@ function countReady(service: NamedObject, objects: Inventory): number | undefine
   return findEndpointSlices(objects, service).flatMap(getReadyAddresses).length;
 }
 
-function isGuarded({ labels, namespace }: Workload, objects: Inventory): boolean {
+function mayHaveDisruptionBudget({ labels, namespace }: Workload, objects: Inventory): boolean {
   if (objects.unread.has("PodDisruptionBudget")) return true;
   return objects
     .all("PodDisruptionBudget")
@@ -85,9 +86,9 @@ export const serviceChecks: readonly Check[] = [
     fix: `clientConfig:
   service: { namespace: webhook-system, name: webhook, port: 443 }`,
     *find(context) {
-      for (const { webhook, reference, service, title } of servedWebhooks(context)) {
-        if (service !== undefined || !context.objects.knows(reference.namespace)) continue;
-        // The API server itself, which calls the webhook through API aggregation.
+      for (const { webhook, reference, service, title } of listServiceBackends(context)) {
+        if (service !== undefined || !context.objects.knowsAllServices(reference.namespace)) continue;
+        // Skip the API server itself, which calls the webhook through API aggregation.
         if (reference.namespace === "default" && reference.name === "kubernetes") continue;
         yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which does not exist`);
       }
@@ -98,13 +99,13 @@ export const serviceChecks: readonly Check[] = [
     severity: "error",
     title: "the Service does not expose the port",
     why: "clientConfig.service.port is the port of the Service, not of the container. The default is 443.",
-    source: CLIENT,
+    source: CLIENT_CONFIG_DOCS,
     fix: `# in the Service
 ports:
   - { name: https, port: 443, targetPort: https }`,
     *find(context) {
-      for (const { webhook, reference, service, workloads, title } of servedWebhooks(context)) {
-        const problem = service && portProblem(service, reference.port, workloads);
+      for (const { webhook, reference, service, workloads, title } of listServiceBackends(context)) {
+        const problem = service && findPortProblem(service, reference.port, workloads);
         if (problem === undefined) continue;
         yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which ${problem}`);
       }
@@ -118,7 +119,7 @@ ports:
     source: "k8s.io/apiserver/pkg/util/proxy/proxy.go (ResolveEndpoint)",
     fix: "# check the pods of the Service and their readiness probes with kubectl describe",
     *find(context) {
-      for (const { webhook, service, title } of servedWebhooks(context)) {
+      for (const { webhook, service, title } of listServiceBackends(context)) {
         if (service === undefined) continue;
         if (countReady(service, context.objects) !== 0) continue;
         yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which has no ready endpoint`);
@@ -135,13 +136,13 @@ ports:
 selector:
   app.kubernetes.io/name: webhook`,
     *find(context) {
-      for (const { service, workloads, title } of servedWebhooks(context)) {
+      for (const { service, workloads, title } of listServiceBackends(context)) {
         if (service === undefined || workloads.length > 0) continue;
         const selector = asObject(getPath(service.object, "spec", "selector"));
-        const isKnown = context.objects.workloads.some(({ namespace }) => namespace === service.namespace);
-        // A Service without a selector has endpoints from another source. In a cluster, ready endpoints show that
-        // another kind of workload has such pods.
-        if (Object.keys(selector).length === 0 || !isKnown) continue;
+        const hasKnownWorkloads = context.objects.workloads.some(({ namespace }) => namespace === service.namespace);
+        // Skip Services without a selector, whose endpoints are managed elsewhere.
+        if (Object.keys(selector).length === 0 || !hasKnownWorkloads) continue;
+        // Ready endpoints prove that the pods exist, in a kind of workload that we don't read.
         if ((countReady(service, context.objects) ?? 0) > 0) continue;
         yield {
           where: createLocation(service.sourceObject, objectName(service), "/spec/selector"),
@@ -158,7 +159,7 @@ selector:
     source: GOOD_PRACTICES,
     fix: "replicas: 2",
     *find(context) {
-      for (const [workload, webhook] of neededWorkloads(context)) {
+      for (const [workload, webhook] of findFailClosedWorkloads(context)) {
         if (workload.replicas === undefined || workload.replicas > 1) continue;
         yield {
           where: createLocation(workload.sourceObject, objectName(workload), "/spec/replicas"),
@@ -181,9 +182,9 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: webhook }`,
     *find(context) {
-      for (const [workload, webhook] of neededWorkloads(context)) {
+      for (const [workload, webhook] of findFailClosedWorkloads(context)) {
         if (workload.replicas === undefined || workload.replicas < 2) continue;
-        if (isGuarded(workload, context.objects)) continue;
+        if (mayHaveDisruptionBudget(workload, context.objects)) continue;
         yield {
           where: createLocation(workload.sourceObject, objectName(workload), ""),
           what: `${objectName(workload)}, the server of ${getDisplayName(webhook)}, has no PodDisruptionBudget`,

@@ -1,5 +1,5 @@
-import { type Check, type CheckContext, createProblem } from "../check.ts";
-import { matchesRequest, type Request, requestFor, requestText } from "../request.ts";
+import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
+import { matchesRequest, type Request, requestFor, formatRequest } from "../request.ts";
 import { isValidating, type Webhook } from "../webhooks.ts";
 import { namedResources } from "./rules.ts";
 
@@ -8,6 +8,7 @@ import { namedResources } from "./rules.ts";
  * (`requestTimeoutUpperBound`).
  */
 const REQUEST_SECONDS = 34;
+const DEFAULT_TIMEOUT_SECONDS = 10;
 
 /** Returns example write requests for common resources, and for the resources in webhook rules. */
 function getRequests({ webhooks, objects }: CheckContext): Request[] {
@@ -21,7 +22,7 @@ function getRequests({ webhooks, objects }: CheckContext): Request[] {
 }
 
 /** Returns the longest time in seconds that a request can wait for these webhooks. */
-function worstSeconds(called: readonly Webhook[]): number {
+function worstCaseSeconds(called: readonly Webhook[]): number {
   // Mutating webhooks run one after another, then all validating webhooks run at the same time. Repeated calls of
   // mutating webhooks are not counted.
   const mutating = called.filter((webhook) => !isValidating(webhook));
@@ -36,12 +37,12 @@ export const timeoutChecks: readonly Check[] = [
     severity: "warning",
     title: "long timeout",
     why: "If the webhook hangs, each matching request waits until the timeout. Kubernetes recommends a timeout below the default of 10 s.",
-    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/",
+    source: GOOD_PRACTICES,
     fix: "timeoutSeconds: 5",
     *find({ webhooks }) {
       for (const webhook of webhooks) {
         const { timeoutSeconds } = webhook;
-        if (timeoutSeconds <= 10) continue;
+        if (timeoutSeconds <= DEFAULT_TIMEOUT_SECONDS) continue;
         yield createProblem(webhook, "/timeoutSeconds", `has a timeout of ${timeoutSeconds} s`);
       }
     },
@@ -56,14 +57,14 @@ export const timeoutChecks: readonly Check[] = [
     *find(context) {
       const requests = getRequests(context).map((request) => {
         const called = context.webhooks.filter((webhook) => matchesRequest(webhook, request, context.objects) !== "no");
-        return { request, called, seconds: worstSeconds(called) };
+        return { request, called, seconds: worstCaseSeconds(called) };
       });
-      const [most] = requests.sort((a, b) => b.seconds - a.seconds);
-      const longest = most?.called.toSorted((a, b) => b.timeoutSeconds - a.timeoutSeconds)[0];
-      if (most === undefined || longest === undefined || most.seconds <= REQUEST_SECONDS) return;
-      const texts = most.called.map(({ name, timeoutSeconds }) => `${name} ${timeoutSeconds} s`);
-      const predicate = `is called for ${requestText(most.request)}, which can wait ${most.seconds} s: ${texts.join(", ")}`;
-      yield createProblem(longest, "/timeoutSeconds", predicate);
+      const [slowest] = requests.sort((a, b) => b.seconds - a.seconds);
+      const longest = slowest?.called.toSorted((a, b) => b.timeoutSeconds - a.timeoutSeconds)[0];
+      if (slowest === undefined || longest === undefined || slowest.seconds <= REQUEST_SECONDS) return;
+      const texts = slowest.called.map(({ name, timeoutSeconds }) => `${name} ${timeoutSeconds} s`);
+      const description = `is called for ${formatRequest(slowest.request)}, which can wait ${slowest.seconds} s: ${texts.join(", ")}`;
+      yield createProblem(longest, "/timeoutSeconds", description);
     },
   },
 ];
@@ -76,7 +77,7 @@ const heartbeat = requestFor("coordination.k8s.io/v1/leases", {
 });
 
 /** Requests that are frequent even in an idle cluster, such as renewals of Leases. */
-const heavy: readonly Request[] = [
+const frequentRequests: readonly Request[] = [
   heartbeat,
   requestFor("coordination.k8s.io/v1/leases", update),
   requestFor("v1/events"),
@@ -98,16 +99,16 @@ export const trafficChecks: readonly Check[] = [
     severity: "warning",
     title: "the webhook receives heartbeats and events",
     why: "Leases, EndpointSlices and events are the most frequent writes, and each write waits for the webhook.",
-    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/; KEP-589",
+    source: `${GOOD_PRACTICES}; KEP-589`,
     fix: `matchConditions:
   - name: not-heartbeats
     expression: '!(request.resource.resource in ["leases", "events", "endpointslices"])'`,
     *find({ webhooks, objects }) {
       for (const webhook of webhooks) {
-        const asked = heavy.filter((request) => matchesRequest(webhook, request, objects) === "yes");
-        if (asked.length === 0) continue;
-        const texts = [...new Set(asked.map(requestText))];
-        const isHeavy = asked.includes(heartbeat) || asked.some((request) => isNamed(webhook, request));
+        const received = frequentRequests.filter((request) => matchesRequest(webhook, request, objects) === "yes");
+        if (received.length === 0) continue;
+        const texts = [...new Set(received.map(formatRequest))];
+        const isHeavy = received.includes(heartbeat) || received.some((request) => isNamed(webhook, request));
         const severity = isHeavy ? "warning" : "info";
         yield createProblem(webhook, "/rules", `receives ${texts.join(", ")}`, { severity });
       }

@@ -1,8 +1,8 @@
 import { formatSelector } from "@gatewright/simulator";
 import type { Inventory, Workload } from "../inventory.ts";
-import { matchesRequest, type Request, requestText, type TriState } from "../request.ts";
+import { matchesRequest, type Request, formatRequest, type TriState } from "../request.ts";
 import { getDisplayName, type Webhook } from "../webhooks.ts";
-import { demandingQuotas } from "./rejected-pods.ts";
+import { findComputeQuotas } from "./rejected-pods.ts";
 import type { Scenario } from "./scenarios.ts";
 
 interface OutageContext {
@@ -57,16 +57,16 @@ export function findBlockedRequests(
 ): Rejection[] {
   return webhooks.flatMap((webhook) => {
     if (webhook.failurePolicy === "Ignore") return [];
-    const asked = requests.map((request) => matchesRequest(webhook, request, objects));
-    const rejected = requests.filter((_, index) => asked[index] !== "no");
+    const matches = requests.map((request) => matchesRequest(webhook, request, objects));
+    const rejected = requests.filter((_, index) => matches[index] !== "no");
     if (rejected.length === 0) return [];
-    return [{ webhook, rejected, certainty: asked.includes("yes") ? "yes" : "maybe" }];
+    return [{ webhook, rejected, certainty: matches.includes("yes") ? "yes" : "maybe" }];
   });
 }
 
 /** Returns the ResourceQuotas that reject the Pods of at least one of these workloads. */
-function quotaBlocks(workloads: readonly Workload[], { objects }: OutageContext): BlockedBy[] {
-  return demandingQuotas(objects)
+function findQuotaBlocks(workloads: readonly Workload[], { objects }: OutageContext): BlockedBy[] {
+  return findComputeQuotas(objects)
     .filter(({ rejected }) => rejected.some((workload) => workloads.includes(workload)))
     .map(({ quota: { namespace, name } }) => ({
       by: `ResourceQuota/${namespace}/${name}`,
@@ -74,13 +74,13 @@ function quotaBlocks(workloads: readonly Workload[], { objects }: OutageContext)
     }));
 }
 
-/** Match conditions that read names or labels, which differ between objects, or also between their namespaces. */
+/** Recognizes match conditions that depend on what varies in a scenario (see `Scenario.varying`). */
 const VARYING = {
   objects: /\bmetadata\b|\brequest\.name\b/,
   namespaces: /\bmetadata\b|\brequest\.name(?:space)?\b/,
 };
 
-/** Returns a webhook that receives the requests for all objects, or also for all namespaces, whatever their labels. */
+/** Returns a copy of a webhook without the selectors and match conditions that depend on what varies. */
 function ignoreLabels(webhook: Webhook, varying: keyof typeof VARYING): Webhook {
   return {
     ...webhook,
@@ -94,7 +94,7 @@ function ignoreLabels(webhook: Webhook, varying: keyof typeof VARYING): Webhook 
 const WITHOUT_LABELS = ["binding", "eviction", "scale", "token"];
 
 /** Finds webhooks that block the requests of an operation only for certain objects or namespaces. */
-function findOtherBlocks(scenario: Scenario, context: OutageContext): BlockedBy[] {
+function findConditionalBlocks(scenario: Scenario, context: OutageContext): BlockedBy[] {
   const { requests, customRequests, varying } = scenario;
   if (varying === undefined) return [];
   const labelled = requests.filter((request) => !WITHOUT_LABELS.includes(request.subresource));
@@ -103,7 +103,7 @@ function findOtherBlocks(scenario: Scenario, context: OutageContext): BlockedBy[
     const found = findBlockedRequests([ignoreLabels(webhook, varying)], others, context);
     return found.map(({ rejected }) => ({
       by: getDisplayName(webhook),
-      requests: [...new Set(rejected.map(requestText))],
+      requests: [...new Set(rejected.map(formatRequest))],
       only: describeSelectors(webhook, varying),
     }));
   });
@@ -122,26 +122,29 @@ function describeSelectors(webhook: Webhook, varying: keyof typeof VARYING): str
 export function createOutageRow(scenario: Scenario, context: OutageContext): OutageRow {
   const { id, title, requests, workloads = [] } = scenario;
   const blocks = findBlockedRequests(context.webhooks, requests, context);
-  const quotas = quotaBlocks(workloads, context);
+  const quotas = findQuotaBlocks(workloads, context);
   const isRejected = quotas.length > 0 || blocks.some(({ certainty }) => certainty === "yes");
-  const others = blocks.length > 0 ? [] : findOtherBlocks(scenario, context);
-  const orElse = blocks.length > 0 ? "maybe" : others.length > 0 ? "unless" : "yes";
+  const conditionalBlocks = blocks.length > 0 ? [] : findConditionalBlocks(scenario, context);
+  let works: OutageRow["works"] = "yes";
+  if (isRejected) works = "no";
+  else if (blocks.length > 0) works = "maybe";
+  else if (conditionalBlocks.length > 0) works = "unless";
   return {
     id,
     title,
-    works: isRejected ? "no" : orElse,
+    works,
     blockedBy: [
       ...blocks.map(({ webhook, rejected }) => ({
         by: getDisplayName(webhook),
-        requests: [...new Set(rejected.map(placedText))],
+        requests: [...new Set(rejected.map(formatRequestWithNamespace))],
       })),
-      ...others,
+      ...conditionalBlocks,
       ...quotas,
     ],
   };
 }
 
 /** Formats a request and its namespace for messages, such as `CREATE pods in kube-system`. */
-export function placedText(request: Request): string {
-  return request.namespace === "" ? requestText(request) : `${requestText(request)} in ${request.namespace}`;
+export function formatRequestWithNamespace(request: Request): string {
+  return request.namespace === "" ? formatRequest(request) : `${formatRequest(request)} in ${request.namespace}`;
 }

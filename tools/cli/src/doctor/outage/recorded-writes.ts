@@ -1,6 +1,10 @@
-/** Write requests that the operations in the outage table of `gatewright doctor` need, and the users that send them. */
+/**
+ * The write requests that each operation in the outage table needs, recorded from Kubernetes 1.36.
+ *
+ * Each entry maps `OPERATION RESOURCE [in NAMESPACE]` to the users that send the request. The namespace defaults to that
+ * of the operation. `getUser` in scenarios.ts expands short usernames.
+ */
 export const recordedWrites = {
-  // Recorded from Kubernetes 1.36. A write without `in NAMESPACE` is in the namespace of the operation.
   "nodes-register": {
     "CREATE storage.k8s.io/v1/csinodes": "kubelet",
     "CREATE v1/nodes": "kubelet",

@@ -4,7 +4,7 @@ import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unst
 import type { Inventory, Workload } from "../inventory.ts";
 
 /** A ResourceQuota that rejects Pods if they do not specify their CPU or memory, and the affected workloads. */
-export interface DemandingQuota {
+export interface ComputeQuota {
   readonly quota: NamedObject;
   /**
    * Keys of `hard` that Pods must specify, such as `limits.cpu`. Keys with a default from a LimitRange are left out.
@@ -12,33 +12,33 @@ export interface DemandingQuota {
   readonly keys: readonly string[];
   readonly rejected: readonly Workload[];
   /** Whether the namespace has no known workloads, so that the quota can reject the Pods of unknown workloads. */
-  readonly isForAll: boolean;
+  readonly mayRejectUnknownPods: boolean;
 }
 
 /** Returns the ResourceQuotas that reject Pods if they do not specify their CPU or memory. */
-export function demandingQuotas(objects: Inventory): DemandingQuota[] {
+export function findComputeQuotas(objects: Inventory): ComputeQuota[] {
   // Like `validationSet` in Kubernetes' `pkg/quota/v1/evaluator/core/pods.go`.
   return objects.all("ResourceQuota").flatMap((quota) => {
     const { namespace, object } = quota;
     const defaults = defaultsIn(namespace, objects);
     const keys = Object.keys(asObject(getPath(object, "spec", "hard"))).filter((key) => {
-      const amount = getAmount(key);
-      return amount !== undefined && getPath(defaults, ...amount) === undefined;
+      const field = parseQuotaKey(key);
+      return field !== undefined && getPath(defaults, field.kind, field.resource) === undefined;
     });
     if (keys.length === 0) return [];
-    const here = objects.workloads.filter((workload) => workload.namespace === namespace);
-    const rejected = here.filter(
+    const workloads = objects.workloads.filter((workload) => workload.namespace === namespace);
+    const rejected = workloads.filter(
       ({ podSpec }) => isInScope(quota, podSpec) && keys.some((key) => !specifies(podSpec, key)),
     );
-    return [{ quota, keys, rejected, isForAll: here.length === 0 && isInScope(quota, {}) }];
+    return [{ quota, keys, rejected, mayRejectUnknownPods: workloads.length === 0 && isInScope(quota, {}) }];
   });
 }
 
 /** Converts a key of a ResourceQuota to a field of a container's `resources`, such as `cpu` to `requests.cpu`. */
-function getAmount(key: string): ["requests" | "limits", string] | undefined {
-  const [, kind, resource] = /^(requests\.|limits\.)?(cpu|memory)$/.exec(key) ?? [];
+function parseQuotaKey(key: string): { kind: "requests" | "limits"; resource: string } | undefined {
+  const [, prefix, resource] = /^(requests\.|limits\.)?(cpu|memory)$/.exec(key) ?? [];
   if (resource === undefined) return undefined;
-  return [kind === "limits." ? "limits" : "requests", resource];
+  return { kind: prefix === "limits." ? "limits" : "requests", resource };
 }
 
 /** Returns the default `resources` of containers from the LimitRanges of a namespace. */
@@ -58,13 +58,13 @@ function defaultsIn(namespace: string, objects: Inventory) {
 }
 
 function specifies(podSpec: unknown, key: string): boolean {
-  const [kind, resource] = getAmount(key) ?? ["requests", key];
-  const isGiven = (owner: unknown) =>
+  const { kind, resource } = parseQuotaKey(key) ?? { kind: "requests", resource: key };
+  const isSetOn = (owner: unknown) =>
     getPath(owner, "resources", kind, resource) !== undefined ||
     // If a container has a limit but no request, the request is equal to the limit.
     getPath(owner, "resources", "limits", resource) !== undefined;
   const containers = ["initContainers", "containers"].flatMap((list) => asArray(getPath(podSpec, list)));
-  return isGiven(podSpec) || containers.every(isGiven);
+  return isSetOn(podSpec) || containers.every(isSetOn);
 }
 
 /** Returns whether a ResourceQuota applies to a Pod. */

@@ -19,7 +19,7 @@ export interface Scenario {
   /** Whether the cluster cannot recover from an outage without this operation. @default false */
   readonly isEssential?: boolean;
   /**
-   * What can have other names and labels than in `requests`: the objects, or also their namespaces.
+   * Whose names and labels can differ from the examples in `requests`: only the objects', or also their namespaces'.
    * @default neither
    */
   readonly varying?: "objects" | "namespaces";
@@ -46,14 +46,15 @@ const CNI_NAMESPACES = [
 
 function recordedRequests(row: keyof typeof recordedWrites, namespace = "default", labels: LabelMap = {}): Request[] {
   return Object.entries<string>(recordedWrites[row]).flatMap(([write, users]) => {
-    const [operation, resource = "", , place = namespace] = write.split(" ");
+    const [request = "", requestNamespace = namespace] = write.split(" in ");
+    const [operation, resource = ""] = request.split(" ");
     return users.split(", ").map((user) =>
       requestFor(resource, {
         operation: operation as Request["operation"],
-        namespace: place,
-        // A binding has no labels, and the objects of a Service have the labels of the Service.
+        namespace: requestNamespace,
+        // Omit the Pod's labels from bindings, which have none, and from endpoints, which have those of the Service.
         labels: /binding$|endpoint/.test(resource) ? {} : labels,
-        // The namespace controller deletes all objects of a resource at once.
+        // The namespace controller deletes whole collections, so its requests have no name.
         ...(user === "namespace-controller" && { name: "" }),
         ...getUser(user),
       }),
@@ -93,7 +94,7 @@ export function podRequests(namespace: string, workloads: readonly Pick<Workload
 }
 
 /** Returns the requests with which the webhook servers in a namespace update their own Leases and certificates. */
-export function controlPlaneRequests(namespace: string): Request[] {
+export function serverUpkeepRequests(namespace: string): Request[] {
   return ["coordination.k8s.io/v1/leases", "v1/secrets"].map((resource) =>
     requestFor(resource, { operation: "UPDATE", namespace }),
   );
@@ -112,11 +113,16 @@ export function getEssentialNamespaces(scenarios: readonly Scenario[]): string[]
 
 /** Returns all operations of the outage table, in the order in which a cluster recovers. */
 export function createScenarios(webhooks: readonly Webhook[], objects: Inventory): Scenario[] {
+  return [...recoveryScenarios(webhooks, objects), ...routineScenarios(objects)];
+}
+
+/** Returns the operations that bring nodes, system pods and webhook servers back after an outage. */
+function recoveryScenarios(webhooks: readonly Webhook[], objects: Inventory): Scenario[] {
   const services = webhooks.flatMap(({ client }) => client.service?.namespace ?? []);
-  const serving = [...new Set(services)].sort();
+  const serverNamespaces = [...new Set(services)].sort();
   const inNamespaces = (namespaces: readonly string[]) =>
     objects.workloads.filter(({ namespace }) => namespaces.includes(namespace));
-  const network = CNI_NAMESPACES.filter(
+  const cniNamespaces = CNI_NAMESPACES.filter(
     (name) => objects.get("Namespace", "", name) !== undefined || inNamespaces([name]).length > 0,
   );
   const networkPods: Scenario = {
@@ -124,8 +130,8 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
     isEssential: true,
     title: "network plugin pods start",
     varying: "objects",
-    requests: network.flatMap((name) => podRequests(name)),
-    workloads: inNamespaces(network),
+    requests: cniNamespaces.flatMap((name) => podRequests(name)),
+    workloads: inNamespaces(cniNamespaces),
   };
   return [
     {
@@ -155,13 +161,13 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
       requests: podRequests("kube-system", [{ labels: { "k8s-app": "kube-dns" } }]),
       workloads: inNamespaces(["kube-system"]),
     },
-    ...(network.length > 0 ? [networkPods] : []),
-    ...serving.map((namespace) => servingScenario(namespace, webhooks, objects)),
+    ...(cniNamespaces.length > 0 ? [networkPods] : []),
+    ...serverNamespaces.map((namespace) => servingScenario(namespace, webhooks, objects)),
     {
       id: "service-account-tokens",
       isEssential: true,
       title: "pods in kube-system and webhook servers get their service account tokens",
-      requests: ["kube-system", ...serving].flatMap((namespace) =>
+      requests: ["kube-system", ...serverNamespaces].flatMap((namespace) =>
         recordedRequests("service-account-tokens", namespace),
       ),
     },
@@ -171,6 +177,12 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
       title: "kubelets and aggregated API servers authenticate and authorize their clients",
       requests: recordedRequests("reviews"),
     },
+  ];
+}
+
+/** Returns the everyday operations of users, administrators and controllers. */
+function routineScenarios(objects: Inventory): Scenario[] {
+  return [
     {
       id: "volumes",
       title: "volumes are created and attached (for pods in default)",
@@ -182,17 +194,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
       title: "namespace deletion completes",
       varying: "namespaces",
       requests: recordedRequests("namespace-deletion", "example"),
-      // The namespace controller deletes custom resources, and other controllers remove their finalizers.
-      customRequests: (webhook) =>
-        customResources(webhook, objects).flatMap((resource) =>
-          (["DELETE", "UPDATE"] as const).map((operation) =>
-            requestFor(resource, {
-              operation,
-              namespace: "example",
-              ...(operation === "DELETE" && { name: "", ...getUser("namespace-controller") }),
-            }),
-          ),
-        ),
+      customRequests: (webhook) => customResources(webhook, objects).flatMap(cleanupRequests),
     },
     {
       id: "rbac",
@@ -248,22 +250,31 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
 /** Returns the row of the outage table that shows whether the webhook servers in a namespace can start. */
 function servingScenario(namespace: string, webhooks: readonly Webhook[], objects: Inventory): Scenario {
   const found = webhooks.flatMap((webhook) => {
-    const serving = findBackend(webhook, objects);
-    return serving?.namespace === namespace ? serving.workloads : [];
+    const backend = findBackend(webhook, objects);
+    return backend?.namespace === namespace ? backend.workloads : [];
   });
   const workloads = [...new Set(found)];
   return {
     id: `serving-pods:${namespace}`,
     title: `webhook servers in ${namespace} start and get endpoints`,
     ...(workloads.length === 0 && { varying: "objects" }),
-    requests: [...podRequests(namespace, workloads), ...controlPlaneRequests(namespace)],
+    requests: [...podRequests(namespace, workloads), ...serverUpkeepRequests(namespace)],
     workloads,
   };
+}
+
+/** Returns the requests that delete a custom resource's objects with their namespace, and remove their finalizers. */
+function cleanupRequests(resource: string): Request[] {
+  return [
+    requestFor(resource, { operation: "DELETE", namespace: "example", name: "", ...getUser("namespace-controller") }),
+    requestFor(resource, { operation: "UPDATE", namespace: "example" }),
+  ];
 }
 
 /** Returns the namespaced custom resources of the snapshot, and the custom resources in a webhook's rules. */
 function customResources({ rules }: Webhook, { resources }: Inventory): string[] {
   const known = resources.filter(({ group, namespaced }) => namespaced && isCustomGroup(group));
+  // Substitute example names for wildcards.
   const named = rules.flatMap(({ apiGroups, apiVersions: [version = "*"], resources: patterns }) =>
     apiGroups
       .map((group) => (group === "*" ? "example.com" : group))

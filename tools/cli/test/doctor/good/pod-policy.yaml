@@ -1,4 +1,4 @@
-# A policy about pods, by every door.
+# A webhook for pods that also covers the subresources that could bypass it.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -46,7 +46,7 @@ spec:
   selector:
     matchLabels: { app: guard }
 ---
-# Its key is nobody's.
+# The checks read only the certificate, so the private key is empty.
 apiVersion: v1
 kind: Secret
 type: kubernetes.io/tls

@@ -1,4 +1,4 @@
-# cert-manager's chart with its default values, as far as the doctor asks: what is registered, and who serves it.
+# cert-manager's chart with its default values, trimmed to what doctor checks.
 apiVersion: v1
 kind: Service
 metadata: { name: cert-manager-webhook, namespace: cert-manager }

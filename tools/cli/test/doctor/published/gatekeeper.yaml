@@ -1,4 +1,4 @@
-# Gatekeeper 3.21's deploy/gatekeeper.yaml, as far as the doctor asks: what is registered, and who serves it.
+# Gatekeeper 3.21's deploy/gatekeeper.yaml, trimmed to what doctor checks.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -68,7 +68,7 @@ webhooks:
       - apiGroups: ["*"]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        # All without subresources, those of pods but status, four scales, and three of services and nodes.
+        # "*" doesn't match subresources, so they're listed separately.
         resources:
           - "*"
           - pods/ephemeralcontainers

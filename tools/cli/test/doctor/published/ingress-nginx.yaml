@@ -1,4 +1,4 @@
-# ingress-nginx's deploy/static/provider/cloud/deploy.yaml, as far as the doctor asks. A Job writes caBundle.
+# ingress-nginx's deploy/static/provider/cloud/deploy.yaml, trimmed to what doctor checks. A Job writes caBundle.
 apiVersion: v1
 kind: Service
 metadata: { name: ingress-nginx-controller-admission, namespace: ingress-nginx }

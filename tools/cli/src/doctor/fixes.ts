@@ -1,0 +1,59 @@
+/** Builds the YAML snippets that findings suggest as their `fix`. */
+import { NAME_LABEL } from "@gatewright/core/k8s";
+import type { Interceptor, ParsedCondition, Selector } from "@gatewright/simulator";
+import type { Request } from "./request.ts";
+
+export function ruleYaml(
+  operations: readonly string[],
+  resources: readonly string[],
+  group = "",
+  version = "v1",
+): string {
+  return `rules:
+  - apiGroups: ["${group}"]
+    apiVersions: ["${version}"]
+    operations: [${operations.join(", ")}]
+    resources: [${resources.join(", ")}]`;
+}
+
+export function selectorYaml(selector: Selector): string {
+  const lines = selector.map(({ key, operator, values }) => {
+    const list = values.length === 0 ? "" : `, values: [${values.join(", ")}]`;
+    return `\n    - { key: ${key}, operator: ${operator}${list} }`;
+  });
+  return `namespaceSelector:\n  matchExpressions:${lines.join("")}`;
+}
+
+/** Extends a namespaceSelector to exclude namespaces by their names. */
+export function excludeNamespaces(selector: Selector, names: readonly string[]): Selector {
+  const { excluded = [], others = [] } = Object.groupBy(selector, ({ key, operator }) =>
+    key === NAME_LABEL && operator === "NotIn" ? "excluded" : "others",
+  );
+  const values = [...new Set([...excluded.flatMap((requirement) => requirement.values), ...names])];
+  return [...others, { key: NAME_LABEL, operator: "NotIn", values }];
+}
+
+export function conditionsYaml(conditions: readonly Pick<ParsedCondition, "name" | "expression">[]): string {
+  const lines = conditions.map(
+    ({ name, expression }) => `
+  - name: ${name}
+    expression: '${expression.replaceAll("'", "''")}'`,
+  );
+  return `matchConditions:${lines.join("")}`;
+}
+
+/** Returns the selector and match conditions that exclude these requests from a webhook. */
+export function exclusionYaml(interceptor: Interceptor, requests: readonly Request[]): string {
+  const namespaces = requests.flatMap(({ namespace }) => namespace || []);
+  const resources = requests.filter(({ namespace }) => namespace === "").map((request) => request.resource);
+  const names = [...new Set(resources)].map((resource) => `"${resource}"`).join(", ");
+  // Exempt only system users. That includes service accounts, but they need admin permissions to write these objects.
+  const condition = {
+    name: "not-kubernetes",
+    expression: `!(request.resource.resource in [${names}] && request.userInfo.username.startsWith("system:"))`,
+  };
+  const fields: string[] = [];
+  if (namespaces.length > 0) fields.push(selectorYaml(excludeNamespaces(interceptor.namespaceSelector, namespaces)));
+  if (resources.length > 0) fields.push(conditionsYaml([...interceptor.matchConditions, condition]));
+  return fields.join("\n");
+}
