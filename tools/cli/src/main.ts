@@ -8,7 +8,8 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   if (error.code !== "EPIPE") throw error;
 });
 const args = process.argv.slice(2);
-// A server writes its log to standard output, and continues to run after its command has returned.
+// `serve` logs to standard output and keeps running after its command returns, so don't redirect its output or exit.
 const isServer = args.find((argument) => !argument.startsWith("-")) === "serve";
-const code = await runGatewright(args, { ...processTerminal(), ...(!isServer && { stdout: reserveStdout() }) });
+const terminal = processTerminal();
+const code = await runGatewright(args, isServer ? terminal : { ...terminal, stdout: reserveStdout() });
 if (!isServer || code !== exitCodes.done) await exitAfterOutput(code);

@@ -10,15 +10,15 @@ import { unregisterCommand } from "./registration/unregister-command.ts";
 import { reviewCommand } from "./review/command.ts";
 import { serveCommand } from "./serve-command.ts";
 import { statusCommand } from "./status/command.ts";
-import type { ExitCode } from "./terminal/errors.ts";
+import { type ExitCode, exitCodes } from "./terminal/errors.ts";
 import { type CommandGroups, createProgram } from "./arguments/program.ts";
 import { reportError } from "./terminal/report-error.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 import { typesCommand } from "./types/command.ts";
 
 /**
- * All subcommands of `gatewright`, in the order in which a new user needs them. A subcommand imports its dependencies only when
- * it runs, so that `--help` is fast.
+ * All subcommands of `gatewright`, in the order in which a new user needs them. A subcommand imports its dependencies only
+ * when it runs, so that `--help` is fast.
  */
 const commands: CommandGroups = {
   "1. Write and try policies": [policiesCommand, typesCommand, devCommand, reviewCommand, doctorCommand],
@@ -37,25 +37,25 @@ const commands: CommandGroups = {
  * @internal
  */
 export async function runGatewright(args: readonly string[], terminal: Terminal): Promise<ExitCode> {
-  // The commands are created with their terminal, before commander parses `--no-color`.
-  const plain = { ...terminal, colours: terminal.colours && !args.includes("--no-color") };
-  let stopNaming = (): void => {};
+  // Check `--no-color` by hand, because the commands get their terminal before commander parses the arguments.
+  const commandTerminal = { ...terminal, colours: terminal.colours && !args.includes("--no-color") };
+  let stopNamingSlowPlugins = (): void => {};
   try {
-    const program = createProgram(plain, commands);
+    const program = createProgram(commandTerminal, commands);
     program.hook("preAction", async (_program, command) => {
       if (command.getOptionValue("config") === undefined) return;
-      // In an outage, `unregister --name` must work in any folder.
-      const isNamed = command.name() === "unregister" && command.getOptionValue("name") !== undefined;
-      if (command.getOptionValueSource("config") === "default" && !isNamed) {
+      // Skip the lookup for `unregister --name`, which must work from any directory during an outage.
+      const isUnregisterByName = command.name() === "unregister" && command.getOptionValue("name") !== undefined;
+      if (command.getOptionValueSource("config") === "default" && !isUnregisterByName) {
         command.setOptionValueWithSource("config", findConfig(terminal.cwd), "default");
       }
-      stopNaming = await nameSlowPlugins();
+      stopNamingSlowPlugins = await nameSlowPlugins();
     });
     await program.parseAsync(args, { from: "user" });
-    return 0;
+    return exitCodes.done;
   } catch (error) {
-    return reportError(error, plain);
+    return reportError(error, commandTerminal);
   } finally {
-    stopNaming();
+    stopNamingSlowPlugins();
   }
 }

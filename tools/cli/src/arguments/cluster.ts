@@ -10,6 +10,11 @@ import type { Terminal } from "../terminal/terminal.ts";
 /** Namespace in which `gatewright manifests` installs the server by default. */
 export const DEFAULT_NAMESPACE = "gatewright-system";
 
+/** The default of `port` in @gatewright/core. */
+export const DEFAULT_PORT = 8443;
+
+export const DEFAULT_INSPECTOR_PORT = 8400;
+
 /** The name, namespace and ServiceAccount user of an installed server. */
 export interface ServerIdentity {
   readonly name: string;
@@ -51,25 +56,26 @@ export function addServerOptions(command: Command): Command {
   return addClusterOptions(command);
 }
 
-/** Adds the names in the configuration file to the options. Given options take precedence. */
+/** Fills in the server's name, namespace and inspector port from the configuration file. Flags take precedence. */
 export async function selectServer<T extends ServerSelection>(
   terminal: Pick<Terminal, "cwd">,
   options: T,
 ): Promise<T & { name: string; namespace: string; inspectorPort: number }> {
   const read = async (): Promise<ServerNames> => {
     const config = options.config ?? findConfig(terminal.cwd);
-    // In an outage, the user can be in any folder.
+    // Tolerate a missing default file, so that commands work from any directory during an outage.
     const isMissing = options.config === undefined && !existsSync(resolve(terminal.cwd, config));
     return isMissing ? {} : readServerNames(terminal, config);
   };
   const { deployment, inspector } = await read().catch((error: unknown): ServerNames => {
+    // A broken default file doesn't matter if the flags already identify the server.
     if (options.config === undefined && options.name && options.namespace) return {};
     throw error;
   });
   return {
     name: deployment?.name ?? "gatewright",
     namespace: deployment?.namespace ?? DEFAULT_NAMESPACE,
-    inspectorPort: inspector?.port ?? 8400,
+    inspectorPort: inspector?.port ?? DEFAULT_INSPECTOR_PORT,
     ...options,
   };
 }
@@ -84,7 +90,7 @@ export function toConnectOptions(
   };
 }
 
-/** Connects to the cluster of the options `--kubeconfig` and `--context`. */
+/** Connects to the cluster that `--kubeconfig` and `--context` select. */
 export async function openCluster(
   terminal: Pick<Terminal, "cwd">,
   options: ClusterOptions,
@@ -109,6 +115,3 @@ export function withCluster<T>(
     }
   });
 }
-
-/** The default of `port` in @gatewright/core. */
-export const DEFAULT_PORT = 8443;

@@ -5,7 +5,7 @@ import { describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { selectServer } from "./cluster.ts";
-import { namedInstallation } from "../registration/unregister.ts";
+import { readInstallationNames } from "../registration/unregister.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
 describe("gatewright.config.ts", () => {
@@ -60,7 +60,7 @@ deployment: ${deployment}`;
   it("names the installation for status and unregister", async () => {
     const cwd = await createFolder({ "gatewright.config.ts": toModule() });
     expect(await selectServer({ cwd }, {})).to.include({ name: "shop-hook", namespace: "shop" });
-    expect(await namedInstallation({ cwd }, "gatewright.config.ts")).to.deep.equal({
+    expect(await readInstallationNames({ cwd }, "gatewright.config.ts")).to.deep.equal({
       name: "shop-hook",
       installation: "shop/shop-hook",
     });

@@ -1,4 +1,4 @@
-/** Options that several commands have. */
+/** Options shared by several commands. */
 import { InvalidArgumentError, Option } from "commander";
 import { DEFAULT_CONFIG } from "@gatewright/server/program";
 
@@ -6,7 +6,7 @@ export function configOption(): Option {
   return new Option("-c, --config <file>", "the configuration file").default("gatewright.yaml", DEFAULT_CONFIG);
 }
 
-/** Adds the value of an option that may be repeated to the earlier values. */
+/** Collects the values of a repeatable option. */
 export const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
 
 export function skipOption(): Option {

@@ -9,6 +9,8 @@ const FOOTER = `
 Most commands read gatewright.config.ts, gatewright.yaml or -c FILE. New project: see the README
 Options and examples: gatewright COMMAND --help. Other options: --version, --no-color`;
 
+const PIPED_HELP_WIDTH = 100;
+
 /** Advice for unknown commands. A key is the command line after `gatewright`. */
 const HINTS: ReadonlyMap<string, string> = new Map([
   ["scan", "to review existing objects, run gatewright review --cluster"],
@@ -20,8 +22,8 @@ const HINTS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Creates the `gatewright` command with its subcommands. Errors and `--help` throw a CommanderError, and do not end the
- * process.
+ * Creates the `gatewright` command with its subcommands. Errors and `--help` throw a CommanderError instead of
+ * exiting the process.
  */
 export function createProgram(terminal: Terminal, groups: CommandGroups): Command {
   const program = new Command("gatewright")
@@ -34,8 +36,8 @@ export function createProgram(terminal: Terminal, groups: CommandGroups): Comman
       program.addCommand(create(terminal).copyInheritedSettings(program).helpGroup(`${heading}:`));
     }
   }
-  for (const command of [program, ...descendants(program)]) prepare(command, terminal);
-  // The help must fit on one screen. Subcommands would inherit an earlier setting.
+  for (const command of [program, ...descendants(program)]) configureCommand(command, terminal);
+  // Shorten the top-level help to fit on one screen. Do this last, so that subcommands don't inherit the setting.
   return program.configureHelp({
     visibleOptions: () => [],
     visibleCommands: ({ commands }) => [...commands],
@@ -43,11 +45,8 @@ export function createProgram(terminal: Terminal, groups: CommandGroups): Comman
   });
 }
 
-/**
- * Configures the output and the help of a subcommand. The library commander does not copy these settings to
- * subcommands.
- */
-function prepare(command: Command, { stdout, stderr, columns, colours, isTTY }: Terminal): void {
+/** Configures a command's output and help. Each subcommand needs this too, because commander doesn't propagate it. */
+function configureCommand(command: Command, { stdout, stderr, columns, colours, isTTY }: Terminal): void {
   command
     .exitOverride()
     .helpOption("-h, --help", "print this help")
@@ -56,8 +55,8 @@ function prepare(command: Command, { stdout, stderr, columns, colours, isTTY }: 
       writeOut: (text) => stdout.write(text),
       writeErr: (text) => stderr.write(text),
       outputError: (text, write) => write(addHint(command, text.replace(/^error: /, ""))),
-      getOutHelpWidth: () => (isTTY.stdout ? columns : 100),
-      getErrHelpWidth: () => (isTTY.stdout ? columns : 100),
+      getOutHelpWidth: () => (isTTY.stdout ? columns : PIPED_HELP_WIDTH),
+      getErrHelpWidth: () => (isTTY.stdout ? columns : PIPED_HELP_WIDTH),
       getOutHasColors: () => colours,
       getErrHasColors: () => colours && isTTY.stderr,
     });
@@ -86,8 +85,11 @@ function getPath(command: Command): string {
   return `${parent}${command.name()}`;
 }
 
-export function addExamples(command: Command, examples: readonly (readonly [line: string, what: string])[]): Command {
-  const lines = examples.map(([line, what]) => `  # ${what}\n  ${line}`);
+export function addExamples(
+  command: Command,
+  examples: readonly (readonly [line: string, description: string])[],
+): Command {
+  const lines = examples.map(([line, description]) => `  # ${description}\n  ${line}`);
   return command.addHelpText("after", `\nExamples:\n${lines.join("\n")}`);
 }
 

@@ -8,6 +8,8 @@ import { formatYaml } from "@gatewright/simulator/manifests";
 import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
 import { readServerNames, type ServerNames } from "../arguments/server-names.ts";
 
+const DAY_MS = 86_400_000;
+
 interface Options {
   readonly config: string;
   readonly outputDir: string;
@@ -37,9 +39,9 @@ async function run(terminal: Terminal, { config, outputDir, path, days }: Option
     const message = `--path ${path} must be an absolute path`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const host = calledHost(await readServerNames(terminal, config));
+  const host = getWebhookHost(await readServerNames(terminal, config));
   const folder = posix.resolve(path);
-  const notAfter = new Date(Date.now() + days * 86_400_000);
+  const notAfter = new Date(Date.now() + days * DAY_MS);
   const { createClientFiles } = await import("./create-client.ts");
   const { ca, files } = await createClientFiles(host, folder, notAfter);
   const { writeFiles } = await import("../files/write-files.ts");
@@ -55,12 +57,12 @@ The certificate is valid for calls to ${host} until ${notAfter.toISOString().sli
 }
 
 /** Returns the host at which kube-apiserver calls the webhooks, such as `gatewright.gatewright-system.svc`. */
-function calledHost({ deployment, registration }: ServerNames): string {
+function getWebhookHost({ deployment, registration }: ServerNames): string {
   const { service, url } = registration ?? {};
   if (url !== undefined && URL.canParse(url)) return new URL(url).host;
   const name = service?.name ?? deployment?.name ?? "gatewright";
   const namespace = service?.namespace ?? deployment?.namespace ?? DEFAULT_NAMESPACE;
   const port = service?.port ?? 443;
-  // In its kubeconfig, kube-apiserver looks for a user with this name. The port 443 is not part of the name.
+  // kube-apiserver looks up the kubeconfig user by this name, which omits the default port.
   return `${name}.${namespace}.svc${port === 443 ? "" : `:${port}`}`;
 }

@@ -1,7 +1,7 @@
 import { CLOCK_SKEW_MS, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 import { formatYaml } from "@gatewright/simulator/manifests";
 
-const CONFIG = "apiserver.config.k8s.io/v1";
+const CONFIG_API_VERSION = "apiserver.config.k8s.io/v1";
 
 /**
  * Files that give kube-apiserver a client certificate for its calls to webhook servers, and the CA of this certificate.
@@ -37,7 +37,7 @@ export async function createClientFiles(host: string, folder: string, notAfter: 
   const plugins = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook"].map((name) => ({
     name,
     configuration: {
-      apiVersion: CONFIG,
+      apiVersion: CONFIG_API_VERSION,
       kind: "WebhookAdmissionConfiguration",
       kubeConfigFile: `${folder}/kubeconfig.yaml`,
     },
@@ -45,7 +45,7 @@ export async function createClientFiles(host: string, folder: string, notAfter: 
   return {
     ca,
     files: new Map([
-      ["admission.yaml", formatYaml({ apiVersion: CONFIG, kind: "AdmissionConfiguration", plugins })],
+      ["admission.yaml", formatYaml({ apiVersion: CONFIG_API_VERSION, kind: "AdmissionConfiguration", plugins })],
       ["kubeconfig.yaml", formatYaml({ apiVersion: "v1", kind: "Config", users: [{ name: host, user }] })],
     ]),
   };

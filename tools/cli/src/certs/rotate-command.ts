@@ -6,7 +6,7 @@ import type { Terminal } from "../terminal/terminal.ts";
 import {
   addCertificateOptions,
   type CertificateOptions,
-  certificateNames,
+  readCertificateNames,
   selectCertificate,
 } from "./select-certificate.ts";
 
@@ -36,7 +36,7 @@ export function rotateCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, options: Options): Promise<void> {
-  const names = await certificateNames(terminal, options);
+  const names = await readCertificateNames(terminal, options);
   const { rotateCa } = await import("./rotate.ts");
   await withCluster(terminal, options, async (connection, showProgress) => {
     const selected = selectCertificate(options, names);

@@ -21,7 +21,7 @@ import {
 } from "@gatewright/kubernetes/certificates";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
-import type { NamedCertificate } from "./select-certificate.ts";
+import type { CertificateTarget } from "./select-certificate.ts";
 
 const POLL_MS = 1_000;
 
@@ -41,32 +41,51 @@ export interface RotateOptions {
  */
 export async function rotateCa(
   connection: ClusterConnection,
-  { secret, service, hosts }: NamedCertificate,
+  { secret, service, hosts }: CertificateTarget,
   { showProgress, timeoutSeconds, settleMs = 60_000 }: RotateOptions,
 ): Promise<void> {
   const ca = await createCa();
-  const before = await changeSecret(connection, secret, (data) => ({
-    ...data,
-    "ca.crt": joinCas(data["ca.crt"], ca.cert),
-  }));
-  const { "tls.crt": old = "" } = before;
-  const [{ subjectAltName = "" } = {}] = readCertificates(old).certificates;
-  const serviceHosts = getServiceHosts(service.name, service.namespace);
-  const names = [...serviceHosts, ...hosts, ...parseSubjectAltNames(subjectAltName)];
-  const issued = await createCertificate(ca, names);
-  const { "tls.crt": cert = "" } = issued;
+  const addNewCa = (data: CertificateData) => ({ "ca.crt": joinCas(data["ca.crt"], ca.cert) });
 
+  // 1. Trust both CAs.
+  const previous = await updateSecret(connection, secret, (data) => ({ ...data, ...addNewCa(data) }));
+  const oldCert = previous["tls.crt"] ?? "";
+  const oldNames = parseSubjectAltNames(readCertificates(oldCert).certificates[0]?.subjectAltName ?? "");
+  const names = [...getServiceHosts(service.name, service.namespace), ...hosts, ...oldNames];
+  const issued = await createCertificate(ca, names);
+  const newCert = issued["tls.crt"] ?? "";
+  await waitForCaBundles(connection, { names, oldCert, newCert }, { showProgress, timeoutSeconds });
+  showProgress("waiting until all API servers trust the new CA");
+  await delay(settleMs);
+
+  // 2. Serve the new certificate.
+  await updateSecret(connection, secret, (data) => ({ ...data, ...issued, ...addNewCa(data) }));
+  showProgress("waiting until all replicas use the new certificate");
+  await delay(settleMs);
+
+  // 3. Drop the old CA, unless a concurrent rotation has replaced ours in the meantime.
+  await updateSecret(connection, secret, (data) =>
+    data["ca.key"] === issued["ca.key"] ? { ...data, "ca.crt": ca.cert } : data,
+  );
+}
+
+/** Waits until every `caBundle` that trusts the old certificate also trusts the new one. */
+async function waitForCaBundles(
+  connection: ClusterConnection,
+  { names, oldCert, newCert }: { names: string[]; oldCert: string; newCert: string },
+  { showProgress, timeoutSeconds }: RotateOptions,
+): Promise<void> {
   const deadline = Date.now() + timeoutSeconds * 1_000;
   for (;;) {
     const callers = [
       ...(await listRegisteredBundles(connection, names)),
       ...(await listConversionBundles(connection, names)),
     ];
-    // Calls of a webhook that does not trust the current certificate fail already.
+    // Don't wait for webhooks that reject the old certificate, because their calls already fail.
     const missing = callers.find(
-      (caller) => !findTrustError(old, caller) && findTrustError(cert, caller) !== undefined,
+      (caller) => findTrustError(oldCert, caller) === undefined && findTrustError(newCert, caller) !== undefined,
     );
-    if (missing === undefined) break;
+    if (missing === undefined) return;
     if (Date.now() > deadline) {
       const message = `the CA was not replaced, because the caBundle of ${missing.where} does not have the new CA after ${timeoutSeconds} s\nif the server does not register its webhooks itself, run gatewright register while this command waits`;
       throw new CommandError(message, exitCodes.rejected);
@@ -74,25 +93,12 @@ export async function rotateCa(
     showProgress(`waiting until the caBundle of ${missing.where} has the new CA`);
     await delay(POLL_MS);
   }
-  showProgress("waiting until all API servers trust the new CA");
-  await delay(settleMs);
-  await changeSecret(connection, secret, (data) => ({
-    ...data,
-    ...issued,
-    "ca.crt": joinCas(data["ca.crt"], ca.cert),
-  }));
-  showProgress("waiting until all replicas use the new certificate");
-  await delay(settleMs);
-  await changeSecret(connection, secret, (data) =>
-    // Otherwise, another call of this command has replaced the CA again.
-    data["ca.key"] === issued["ca.key"] ? { ...data, "ca.crt": ca.cert } : data,
-  );
 }
 
-/** Changes the data of a certificate Secret. Tries again if a server changes the Secret at the same time. */
-async function changeSecret(
+/** Updates a certificate Secret, retrying on conflicts, and returns its previous data. */
+async function updateSecret(
   connection: Pick<ClusterConnection, "get" | "update">,
-  secret: NamedCertificate["secret"],
+  secret: CertificateTarget["secret"],
   change: (data: CertificateData) => CertificateData,
 ): Promise<CertificateData> {
   const { name, namespace } = secret;

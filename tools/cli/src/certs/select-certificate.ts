@@ -11,7 +11,7 @@ export interface CertificateOptions {
 }
 
 /** Names of a server's Service, and of the Secret with the certificate for this Service. */
-export interface NamedCertificate {
+export interface CertificateTarget {
   readonly secret: { readonly name: string; readonly namespace: string };
   readonly service: { readonly name: string; readonly namespace: string };
   /** Host name of `registration.url`. Empty if the webhooks are registered with a Service. */
@@ -33,7 +33,7 @@ export function addCertificateOptions(command: Command): Command {
 }
 
 /** Reads the names of a server's objects from the configuration file, if the user named one. */
-export async function certificateNames(
+export async function readCertificateNames(
   terminal: Pick<Terminal, "cwd">,
   { config }: CertificateOptions,
 ): Promise<ServerNames> {
@@ -45,15 +45,16 @@ export async function certificateNames(
  * Returns the names of a server's Service and certificate Secret. Command-line options take precedence over the
  * configuration file.
  */
-export function selectCertificate(options: CertificateOptions, file: ServerNames): NamedCertificate {
-  const deployed = file.deployment?.name ?? "gatewright";
+export function selectCertificate(options: CertificateOptions, file: ServerNames): CertificateTarget {
+  const deploymentName = file.deployment?.name ?? "gatewright";
   const namespace = options.namespace ?? file.deployment?.namespace ?? DEFAULT_NAMESPACE;
   const service = file.registration?.service;
-  const name = options.service ?? service?.name ?? deployed;
+  const name = options.service ?? service?.name ?? deploymentName;
   const { url } = file.registration ?? {};
   return {
     secret: { name: options.secret ?? file.tls?.secret?.name ?? `${name}-tls`, namespace },
     service: { name, namespace: options.namespace ?? service?.namespace ?? namespace },
+    // Strip the brackets from an IPv6 address.
     hosts: url !== undefined && URL.canParse(url) ? [new URL(url).hostname.replace(/^\[|\]$/g, "")] : [],
   };
 }

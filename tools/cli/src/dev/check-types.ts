@@ -7,10 +7,9 @@ import { dirname, join } from "node:path";
 const MAX_ERRORS = 10;
 
 /**
- * Checks the types of the project in `folder` with its own TypeScript, because Node runs TypeScript without a check. For
- * example, a mistyped field of an object is only a type error.
+ * Checks the types of the project in `folder` with the project's own compiler, because Node.js only strips them.
  *
- * @returns the compiler's errors, one in each line. Empty without errors, and for projects without TypeScript
+ * @returns one line per error; empty if the project doesn't use TypeScript
  */
 export async function checkTypes(folder: string, signal: AbortSignal): Promise<string[]> {
   if (!existsSync(join(folder, "tsconfig.json"))) return [];

@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { addClusterOptions } from "../arguments/cluster.ts";
+import { addClusterOptions, DEFAULT_INSPECTOR_PORT } from "../arguments/cluster.ts";
 import { configOption, skipOption, wholeNumber } from "../arguments/options.ts";
 import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -12,7 +12,7 @@ export function devCommand(terminal: Terminal): Command {
       "Runs the plugins in a configuration file against a real API server and reloads them when you save a file. By default, the API server runs locally and keeps its state across restarts. With --kubeconfig or --context, an existing cluster sends the requests for a single namespace to this machine.",
     )
     .addOption(configOption())
-    .option("--port <number>", "inspector port", wholeNumber(0, 65_535), 8400)
+    .option("--port <number>", "inspector port", wholeNumber(0, 65_535), DEFAULT_INSPECTOR_PORT)
     .option(
       "--inspect [port]",
       "allow a debugger to attach to the plugins; other users of this machine can attach too",

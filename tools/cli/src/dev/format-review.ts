@@ -10,34 +10,42 @@ const SYMBOLS = {
   error: { text: "!", colour: "magenta" },
 } as const;
 
+const MAX_CHANGES = 3;
+
 /** Formats a review as lines for the terminal: the request, and the findings, changes and log lines of the plugins. */
 export function formatReview(review: RecordedReview, colours: boolean): string {
-  const { result, request, findings, patch, plugins, milliseconds } = review;
-  const { text, colour } = SYMBOLS[result];
   const style = (format: Parameters<typeof styleText>[0], part: string) =>
     colours ? styleText(format, part, { validateStream: false }) : part;
+  const { text, colour } = SYMBOLS[review.result];
+  const summary = `${style(colour, text)} ${oneLine(formatRequest(review))}`;
+  const time = style("dim", `${Math.max(1, Math.round(review.milliseconds))} ms`);
+  const [first = "", ...more] = listDetails(review).map(oneLine);
+  const line = [summary, first, time].filter(Boolean).join("   ");
+  return [line, ...more.map((detail) => `    ${detail}`), ""].join("\n");
+}
+
+function formatRequest({ request }: RecordedReview): string {
   const { operation, resource, subResource, namespace, name, userInfo } = request;
   const { generateName } = request.object?.metadata ?? {};
-  // The API server does not check the object before it calls mutating webhooks.
-  const generated = typeof generateName === "string" ? generateName : "";
-  const named = [namespace, name || `${generated}*`].filter(Boolean).join("/");
+  // Check the type, because mutating webhooks receive objects that the API server hasn't validated yet.
+  const prefix = typeof generateName === "string" ? generateName : "";
+  const objectName = [namespace, name || `${prefix}*`].filter(Boolean).join("/");
   const resourceName = [resource.resource, subResource].filter(Boolean).join("/");
+  return `${operation} ${resourceName} ${objectName} by ${userInfo.username}`;
+}
+
+function listDetails({ findings, patch, plugins }: RecordedReview): string[] {
   const details = findings.map((finding) =>
-    // The message of a plugin that is not enforced already has the field.
+    // Unenforced findings skip `formatDenial`, because their message already includes the field.
     finding.enforcement === undefined
       ? `${finding.plugin}: ${formatDenial(finding)}`
       : `${finding.plugin} (not enforced): ${finding.message}`,
   );
   if (patch.length > 0) {
-    const changes = patch.map(({ op, path }) => `${op} ${path}`);
-    details.push([...changes.slice(0, 3), ...(changes.length > 3 ? ["…"] : [])].join(", "));
+    const changes = patch.slice(0, MAX_CHANGES).map(({ op, path }) => `${op} ${path}`);
+    if (patch.length > MAX_CHANGES) changes.push("…");
+    details.push(changes.join(", "));
   }
-  const log = plugins.flatMap(({ name: plugin, log: lines }) =>
-    lines.map(({ level, message }) => `${plugin} ${level}: ${message}`),
-  );
-  const time = style("dim", `${Math.max(1, Math.round(milliseconds))} ms`);
-  const head = `${operation} ${resourceName} ${named} by ${userInfo.username}`;
-  const [first = "", ...more] = [...details, ...log].map(oneLine);
-  const line = [`${style(colour, text)} ${oneLine(head)}`, first, time].filter(Boolean).join("   ");
-  return [line, ...more.map((detail) => `    ${detail}`), ""].join("\n");
+  const logLines = plugins.flatMap(({ name, log }) => log.map(({ level, message }) => `${name} ${level}: ${message}`));
+  return [...details, ...logLines];
 }

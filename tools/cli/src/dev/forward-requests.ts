@@ -5,6 +5,8 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { developmentCertificate, tlsOptions } from "@gatewright/core/tls";
 
+const KEEP_ALIVE_MS = 100_000;
+
 export interface Forwarder {
   readonly port: number;
   /** PEM of the CA that API servers must trust. */
@@ -13,8 +15,8 @@ export interface Forwarder {
 }
 
 /**
- * Starts the HTTPS server that API servers call. It passes each request to the plugins that run now, so that API servers
- * need no new address or connection after a change.
+ * Starts the HTTPS server that API servers call. It proxies each request to the current worker, so that the registered
+ * address and open connections survive a hot reload.
  *
  * @param getPort - returns the local port for a URL path
  */
@@ -24,11 +26,11 @@ export async function forwardRequests(
   getPort: (path: string) => number | undefined,
 ): Promise<Forwarder> {
   const { certFile, keyFile, caFile } = await developmentCertificate({ folder, hosts });
-  const [cert = "", key = "", ca] = await Promise.all(
+  const [cert = "", key = "", ca = ""] = await Promise.all(
     [certFile, keyFile, caFile].map((file) => readFile(file, "utf8")),
   );
   const server = createServer(
-    { ...tlsOptions({ cert, key }, undefined), keepAliveTimeout: 100_000 },
+    { ...tlsOptions({ cert, key }, undefined), keepAliveTimeout: KEEP_ALIVE_MS },
     (request, response) => {
       const reject = (message: string): void => {
         if (response.headersSent) response.destroy();
@@ -42,7 +44,7 @@ export async function forwardRequests(
         return reject("the plugins are not running: see the output of gatewright dev");
       }
       const forwarded = send({ host: "127.0.0.1", port, path: url, method, headers });
-      // The API server does not wait longer than the timeout of the webhook.
+      // Cancel the forwarded request if the API server disconnects, as it does after the webhook's timeout.
       response.on("close", () => forwarded.destroy());
       forwarded.on("response", (upstream) => {
         response.writeHead(upstream.statusCode ?? 502, upstream.headers);
@@ -56,7 +58,7 @@ export async function forwardRequests(
   await once(server, "listening");
   return {
     port: (server.address() as AddressInfo).port,
-    ca: ca ?? "",
+    ca,
     close() {
       server.close();
       server.closeAllConnections();

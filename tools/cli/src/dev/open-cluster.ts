@@ -5,6 +5,7 @@ import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
+import type { ControlPlane } from "@gatewright/testing/control-plane";
 import { type ClusterOptions, openCluster, type ServerIdentity, toConnectOptions } from "../arguments/cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { shellQuote } from "../terminal/output.ts";
@@ -13,27 +14,33 @@ import { getInstallAdvice } from "@gatewright/server/program";
 
 const NAME = "gatewright-dev";
 
+/** Matches kubectl's errors for a resource that the API server doesn't serve. */
 const NOT_SERVED = /no matches for kind|could not find the requested resource/;
+const MAX_APPLY_RETRIES = 20;
+const APPLY_RETRY_MS = 250;
+
+/** Maximum timeout of webhooks in an existing cluster. */
+const MAX_TIMEOUT_SECONDS = 5;
 
 /** The cluster that calls the plugins of `gatewright dev`. */
 export interface DevCluster {
   readonly connection: ClusterConnection;
   /** The options of `connection`. */
-  readonly options: { readonly kubeconfig?: string; readonly context?: string };
-  /** The address of this machine for the API server. */
+  readonly options: ClusterOptions;
+  /** The address at which the API server reaches this machine. */
   readonly host: string;
-  /** Name of the webhook configurations. Each user of a cluster has other ones. */
+  /** Name of the webhook configurations. In an existing cluster, it includes the developer's username. */
   readonly name: string;
-  /** Whether the cluster is only for this command. */
-  readonly isOwn: boolean;
-  /** The command with which a shell uses this cluster. Undefined for the user's own cluster. */
+  /** Whether this command started the API server, so that nobody else depends on it. */
+  readonly isLocal: boolean;
+  /** Shell command that points kubectl at the local API server. Undefined for an existing cluster. */
   readonly exportCommand?: string;
   /** One line for the terminal. */
   readonly description: string;
   /** Prepares the cluster for a server's plugins, and returns the options with which they connect. */
   prepare(server: ServerIdentity): Promise<DevCluster["options"]>;
   /** Returns the webhooks as they are registered in this cluster. */
-  limit(endpoints: readonly WebhookEndpoint[]): readonly WebhookEndpoint[];
+  restrict(endpoints: readonly WebhookEndpoint[]): readonly WebhookEndpoint[];
   /** Creates the objects of `--sample`. */
   createSamples?(): Promise<void>;
   close(): Promise<void>;
@@ -53,12 +60,12 @@ export interface DevOptions extends ClusterOptions {
 }
 
 /** Starts a real API server on this machine. Its state is in `folder` and survives a restart. */
-export async function startOwnCluster(
+export async function startLocalCluster(
   terminal: Terminal,
   folder: string,
   { sample = [], reset = false }: DevOptions,
 ): Promise<DevCluster> {
-  // This package is not in the image of a server.
+  // Import this package lazily, because it isn't always installed, for example in a server image.
   const { findControlPlane, startControlPlane } = await import("@gatewright/testing/control-plane").catch(
     (error: NodeJS.ErrnoException) => {
       if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
@@ -97,41 +104,51 @@ export async function startOwnCluster(
     prepare: async (server) => ({ kubeconfig: await setUpServiceAccount(plane, connection, server) }),
     name: NAME,
     host: "127.0.0.1",
-    isOwn: true,
+    isLocal: true,
     description: `Kubernetes ${plane.version.replace(/^v/, "")} runs on this machine.`,
     exportCommand: `export KUBECONFIG=${shellQuote(kubeconfig)} PATH=${shellQuote(dirname(binaries.kubectl))}:"$PATH"`,
-    limit: (endpoints) => endpoints,
-    async createSamples() {
-      let hasDefinitions = false;
-      for (const file of sample) {
-        const path = resolve(terminal.cwd, file);
-        const args = ["apply", "--server-side", "--force-conflicts", "-f", path];
-        let applied = await plane.kubectl(args);
-        // The API server serves a resource a moment after an earlier file has defined it.
-        for (let attempt = 0; hasDefinitions && attempt < 20 && NOT_SERVED.test(applied.stderr); attempt++) {
-          await delay(250);
-          applied = await plane.kubectl(args);
-        }
-        // An earlier run has put its URL in place of the Service of a conversion webhook, and apply cannot remove it.
-        const hasBoth = applied.stderr.includes("exactly one of url or service");
-        const { exitCode, stdout, stderr } = hasBoth ? await plane.kubectl(["replace", "-f", path]) : applied;
-        terminal.stderr.write(exitCode === 0 ? stdout : `--sample ${file}: ${stderr}`);
-        hasDefinitions ||= stdout.includes("customresourcedefinition.");
-        if (stderr.includes("no matches for kind")) {
-          log("Apply the CustomResourceDefinition with kubectl. It survives a restart.");
-        }
-      }
-      if (hasDefinitions) await plane.kubectl(["wait", "crd", "--all", "--for=condition=Established", "--timeout=5s"]);
-    },
+    restrict: (endpoints) => endpoints,
+    createSamples: () => applySamples(terminal, plane, sample),
     close: () => plane.stop(),
   };
 }
 
+async function applySamples(terminal: Terminal, plane: ControlPlane, files: readonly string[]): Promise<void> {
+  let hasCrds = false;
+  for (const file of files) {
+    // Retry if an earlier file had a CRD, because the API server takes a moment to serve the new resource.
+    const retries = hasCrds ? MAX_APPLY_RETRIES : 0;
+    const { exitCode, stdout, stderr } = await applyFile(plane, resolve(terminal.cwd, file), retries);
+    terminal.stderr.write(exitCode === 0 ? stdout : `--sample ${file}: ${stderr}`);
+    if (stdout.includes("customresourcedefinition.")) hasCrds = true;
+    if (stderr.includes("no matches for kind")) {
+      terminal.stderr.write("Apply the CustomResourceDefinition with kubectl. It survives a restart.\n");
+    }
+  }
+  if (hasCrds) await plane.kubectl(["wait", "crd", "--all", "--for=condition=Established", "--timeout=5s"]);
+}
+
+async function applyFile(plane: ControlPlane, path: string, retries: number) {
+  const args = ["apply", "--server-side", "--force-conflicts", "-f", path];
+  let result = await plane.kubectl(args);
+  for (let retry = 0; retry < retries && NOT_SERVED.test(result.stderr); retry++) {
+    await delay(APPLY_RETRY_MS);
+    result = await plane.kubectl(args);
+  }
+  // An earlier run may have swapped a conversion webhook's Service for a URL. `apply` can't remove it, but `replace` can.
+  const hasStaleUrl = result.stderr.includes("exactly one of url or service");
+  return hasStaleUrl ? plane.kubectl(["replace", "-f", path]) : result;
+}
+
 /**
- * Connects to the user's cluster. Webhooks get only the requests of one namespace, and never block a request. The user is
- * asked once for each cluster.
+ * Connects to an existing cluster, where the webhooks receive only one namespace's requests and fail open. Asks for
+ * confirmation the first time that a cluster and namespace are used.
  */
-export async function openUserCluster(terminal: Terminal, folder: string, options: DevOptions): Promise<DevCluster> {
+export async function openExistingCluster(
+  terminal: Terminal,
+  folder: string,
+  options: DevOptions,
+): Promise<DevCluster> {
   if (options.sample !== undefined) {
     const message = "--sample requires the local API server: use kubectl apply instead";
     throw new CommandError(message, exitCodes.wrongUsage);
@@ -143,38 +160,41 @@ export async function openUserCluster(terminal: Terminal, folder: string, option
   const connection = await openCluster(terminal, options);
   const { namespace = connection.namespace, host = findAddress() } = options;
   await confirm(terminal, folder, `${connection.url} namespace ${namespace}`, options.yes === true);
-  const login = toConnectOptions(terminal, options);
+  const connectOptions = toConnectOptions(terminal, options);
   return {
     connection,
-    options: login,
-    prepare: async () => login,
-    name: `${NAME}-${getUser()}`,
+    options: connectOptions,
+    prepare: async () => connectOptions,
+    name: `${NAME}-${getUserSlug()}`,
     host,
-    isOwn: false,
+    isLocal: false,
     description: `${connection.url} calls this machine for the namespace ${namespace}.`,
-    limit: (endpoints) =>
-      endpoints.map((endpoint) => ({
-        ...endpoint,
-        // After `kill -9`, the webhooks stay registered, and must not block anybody.
-        failurePolicy: "Ignore",
-        timeoutSeconds: Math.min(endpoint.timeoutSeconds, 5),
-        // A selector for namespaces does not exclude cluster-scoped objects.
-        rules: endpoint.rules.map((rule) =>
-          rule.resources.every((resource) => resource === "namespaces") ? rule : { ...rule, scope: "Namespaced" },
-        ),
-        namespaceSelector: {
-          ...endpoint.namespaceSelector,
-          matchLabels: {
-            ...endpoint.namespaceSelector?.matchLabels,
-            "kubernetes.io/metadata.name": namespace,
-          },
-        },
-      })),
+    restrict: (endpoints) => endpoints.map((endpoint) => restrictToNamespace(endpoint, namespace)),
     close: () => connection.close(),
   };
 }
 
-function getUser(): string {
+function restrictToNamespace(endpoint: WebhookEndpoint, namespace: string): WebhookEndpoint {
+  return {
+    ...endpoint,
+    // Fail open, because the webhooks stay registered after `kill -9`.
+    failurePolicy: "Ignore",
+    timeoutSeconds: Math.min(endpoint.timeoutSeconds, MAX_TIMEOUT_SECONDS),
+    // Narrow the scope too, because a namespaceSelector doesn't exclude cluster-scoped objects other than Namespaces.
+    rules: endpoint.rules.map((rule) =>
+      rule.resources.every((resource) => resource === "namespaces") ? rule : { ...rule, scope: "Namespaced" },
+    ),
+    namespaceSelector: {
+      ...endpoint.namespaceSelector,
+      matchLabels: {
+        ...endpoint.namespaceSelector?.matchLabels,
+        "kubernetes.io/metadata.name": namespace,
+      },
+    },
+  };
+}
+
+function getUserSlug(): string {
   const name = userInfo()
     .username.toLowerCase()
     .replace(/[^a-z0-9]+/g, "-");
@@ -187,18 +207,23 @@ function findAddress(): string {
   return all.find(({ family, internal }) => family === "IPv4" && !internal)?.address ?? "127.0.0.1";
 }
 
-async function confirm({ stderr, isTTY }: Terminal, folder: string, target: string, isYes: boolean): Promise<void> {
+async function confirm(
+  { stderr, isTTY }: Terminal,
+  folder: string,
+  target: string,
+  skipPrompt: boolean,
+): Promise<void> {
   const file = join(folder, "clusters");
   const known = (await readFile(file, "utf8").catch(() => "")).split("\n");
   if (known.includes(target)) return;
-  if (!isYes) {
+  if (!skipPrompt) {
     if (!isTTY.stdin) {
       const message = `gatewright dev registers webhooks in ${target}: confirm with --yes`;
       throw new CommandError(message, exitCodes.wrongUsage);
     }
-    const asking = createInterface({ input: process.stdin, output: process.stderr });
-    const answer = await asking.question(`Register webhooks in ${target}? [y/N] `);
-    asking.close();
+    const prompt = createInterface({ input: process.stdin, output: process.stderr });
+    const answer = await prompt.question(`Register webhooks in ${target}? [y/N] `);
+    prompt.close();
     if (!/^y(?:es)?$/i.test(answer.trim())) {
       throw new CommandError("nothing was changed", exitCodes.rejected);
     }

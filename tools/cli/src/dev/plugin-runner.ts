@@ -3,16 +3,26 @@ import { basename, dirname, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { RecordedReview } from "@gatewright/inspector";
 import { type FileWatcher, watchFiles } from "./watch-files.ts";
-import type { FromWorker, LoadMessage, PreparedCluster, Requirements, ToWorker } from "./worker.ts";
+import type {
+  FromWorker,
+  LoadMessage,
+  PreparedCluster,
+  ReadyMessage,
+  Requirements,
+  ToWorker,
+} from "./worker-messages.ts";
 
-/** Time in which an editor writes all files of one change, in milliseconds. */
-const SETTLE_MS = 50;
+/** Delay before a reload, so that an editor can finish writing all the files of a change. */
+const DEBOUNCE_MS = 50;
 
-/** Time after which the plugin that is loading is shown, in milliseconds. */
+/** Interval at which a slow load reports the plugin that it's waiting for. */
 const SHOW_LOADING_MS = 2_000;
 
-/** Time for which the previous worker still responds, because API servers load a new registration with a delay. */
+/** How long a replaced worker keeps serving, because API servers load a new registration with a delay. */
 const RETIRE_MS = 5_000;
+
+/** How long a worker gets to shut down before it's killed. */
+const SHUTDOWN_MS = 5_000;
 
 export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
   /** Environment of the plugins. */
@@ -27,14 +37,16 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
   /** Called if a load takes long, with the plugin or the file that is loading. */
   loading(name: string, saved: string | undefined): void;
   /**
-   * Called when new plugins are ready, before the previous ones end. `saved` is the changed file, and undefined at the
-   * start. If the function throws, the previous plugins continue.
+   * Called when new plugins are ready, before the previous ones stop. `saved` is the changed file, or undefined at
+   * startup. If the function throws, the previous plugins continue.
    */
-  loaded(ready: Extract<FromWorker, { type: "ready" }>, saved: string | undefined): Promise<void>;
+  loaded(ready: ReadyMessage, saved: string | undefined): Promise<void>;
   failed(message: string): void;
-  /** Called when the process of the plugins has ended by itself. The plugins then start again. */
+  /** Called when the current worker exits unexpectedly. The runner then restarts it. */
   crashed(reason: string): void;
 }
+
+type LoadResult = Extract<FromWorker, { type: "ready" | "failed" }>;
 
 interface Worker {
   readonly child: ChildProcess;
@@ -44,22 +56,23 @@ interface Worker {
 }
 
 /**
- * Runs the plugins of a configuration file, and runs them again after each change of a file. Until the new plugins are
- * ready, and if they cannot be loaded, the previous ones continue.
+ * Runs the plugins of a configuration file in a worker process, and reloads them when a file changes. The previous
+ * worker keeps serving until the new one is ready, and stays active if the load fails.
  */
 export class PluginRunner {
   readonly #options: PluginRunnerOptions;
   readonly #files = new Set<string>();
   readonly #watcher: FileWatcher;
-  /** A started process without plugins, so that the next change needs less time. */
+  /** A pre-forked worker, which makes the next reload faster. */
   #spare: Worker;
-  /** The current worker, and those that still respond. */
+  /** The current worker, followed by replaced workers that are still serving. */
   #workers: Worker[] = [];
   #hasFailed = false;
   #isClosed = false;
-  /** The worker that is loading plugins. A plugin can block the load forever. */
+  /** The worker that is loading plugins. The next load kills it, because a plugin can hang forever. */
   #pending: Worker | undefined;
   #lastLoad: Promise<void> = Promise.resolve();
+  /** The most recently changed file, while a reload is scheduled. */
   #saved: string | undefined;
 
   constructor(options: PluginRunnerOptions) {
@@ -78,50 +91,68 @@ export class PluginRunner {
     return (this.#workers.find(({ paths }) => paths.has(path)) ?? this.#workers[0])?.port;
   }
 
-  /** Reviews a request with the current plugins. The result comes to `options.review`. */
+  /** Reviews a request with the current plugins. The result is passed to `options.review`. */
   review(message: Omit<Extract<ToWorker, { type: "review" }>, "type">): void {
     this.#workers[0]?.send({ type: "review", ...message });
   }
 
-  /** Runs the plugins as they are in the files now. This ends a previous load. */
+  /** Reloads the plugins from disk, and cancels any load in progress. */
   async load(saved?: string): Promise<void> {
     this.#pending?.child.kill("SIGKILL");
     this.#pending = undefined;
     const previous = this.#lastLoad;
+    // Loads run one at a time. Skip this one if a newer one is queued before it starts.
     const load: Promise<void> = previous.then(() => (this.#lastLoad === load ? this.#load(saved) : undefined));
     this.#lastLoad = load;
-    await this.#settle();
+    await this.#waitForLoads();
   }
 
-  /** Waits for the last load. */
-  async #settle(): Promise<void> {
+  /** Waits for all loads, including those that are queued in the meantime. */
+  async #waitForLoads(): Promise<void> {
     const load = this.#lastLoad;
     await load;
-    if (load !== this.#lastLoad) await this.#settle();
+    if (load !== this.#lastLoad) await this.#waitForLoads();
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#watcher.close();
-    // This also ends plugins that are being loaded.
+    // A load in progress runs in the spare worker and then forks a new one, so kill the spare before and after.
     this.#spare.child.kill("SIGKILL");
-    await this.#settle();
+    await this.#waitForLoads();
     this.#spare.child.kill("SIGKILL");
     await Promise.all(this.#workers.map((worker) => stop(worker)));
   }
 
   async #load(saved: string | undefined): Promise<void> {
     if (this.#isClosed) return;
-    const { config, skip, reconciles, secretPath, debugPort } = this.#options;
-    const { prepare, loading, loaded, failed } = this.#options;
     const worker = this.#spare;
     this.#pending = worker;
+    const response = await this.#requestLoad(worker, saved);
+    const isCancelled = this.#pending !== worker;
+    this.#pending = undefined;
+    if (response.type === "ready" && !isCancelled) return this.#activate(worker, response, saved);
+
+    worker.child.kill("SIGKILL");
+    this.#spare = this.#fork();
+    if (response.type === "failed" && !isCancelled && !this.#isClosed) {
+      this.#hasFailed = true;
+      this.#options.failed(response.message);
+    }
+  }
+
+  /** Tells a worker to load the plugins, and reports progress until it's ready or has failed. */
+  async #requestLoad(worker: Worker, saved: string | undefined): Promise<LoadResult> {
+    const { config, skip, reconciles, secretPath, prepare, loading } = this.#options;
     const file = basename(config);
-    let [current, shown] = [file, ""];
+    let current = file;
+    let shown = "";
     const timer = setInterval(() => {
-      if (shown !== current) loading((shown = current), saved);
+      if (shown === current) return;
+      shown = current;
+      loading(current, saved);
     }, SHOW_LOADING_MS);
-    const responded = new Promise<Extract<FromWorker, { type: "ready" | "failed" }>>((respond) => {
+    const responded = new Promise<LoadResult>((respond) => {
       worker.child.on("message", (message: FromWorker) => {
         if (message.type === "loading") current = message.plugin ?? file;
         if (message.type === "prepare") {
@@ -139,15 +170,12 @@ export class PluginRunner {
     worker.send({ type: "load", config, skip, reconciles, secretPath });
     const response = await responded;
     clearInterval(timer);
-    const isCurrent = this.#pending === worker;
-    this.#pending = undefined;
-    if (response.type === "failed" || !isCurrent) {
-      worker.child.kill("SIGKILL");
-      this.#spare = this.#fork();
-      if (response.type === "ready" || !isCurrent || this.#isClosed) return;
-      this.#hasFailed = true;
-      return failed(response.message);
-    }
+    return response;
+  }
+
+  /** Routes requests to a new worker and retires the previous ones. Rolls back if `options.loaded` throws. */
+  async #activate(worker: Worker, response: ReadyMessage, saved: string | undefined): Promise<void> {
+    const { debugPort, loaded, failed } = this.#options;
     this.#hasFailed = false;
     worker.port = response.port;
     worker.paths = new Set(response.endpoints.map(({ path }) => path));
@@ -163,10 +191,12 @@ export class PluginRunner {
       return stop(worker);
     }
     if (debugPort !== undefined) {
-      // Only one process can have the port.
+      // Stop the previous workers right away, to free the debug port.
       await Promise.all(previous.map((oldWorker) => stop(oldWorker)));
       worker.send({ type: "debug", port: debugPort });
-    } else void delay(RETIRE_MS, undefined, { ref: false }).then(() => previous.map(stop));
+    } else {
+      void delay(RETIRE_MS, undefined, { ref: false }).then(() => previous.map(stop));
+    }
     this.#workers = this.#workers.filter((candidate) => candidate.child.exitCode === null);
     this.#spare = this.#fork();
   }
@@ -204,15 +234,15 @@ export class PluginRunner {
   }
 
   #onChange(changed: string): void {
-    // After a failed import, the missing file is not always known.
-    const isPossible = this.#hasFailed && /\.(?:[cm]?[jt]s|json|ya?ml)$/.test(changed);
-    if (!this.#files.has(changed) && !isPossible) return;
+    // After a failed import, the missing file isn't always known, so any source file triggers a reload.
+    const mayFixLoad = this.#hasFailed && /\.(?:[cm]?[jt]s|json|ya?ml)$/.test(changed);
+    if (!this.#files.has(changed) && !mayFixLoad) return;
     if (this.#saved === undefined) {
       setTimeout(() => {
         const saved = this.#saved;
         this.#saved = undefined;
         void this.load(saved);
-      }, SETTLE_MS);
+      }, DEBOUNCE_MS);
     }
     this.#saved = changed;
   }
@@ -220,9 +250,9 @@ export class PluginRunner {
 
 async function stop({ child, send }: Pick<Worker, "child" | "send">): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
-  const ended = new Promise((done) => child.once("exit", done));
+  const exited = new Promise((done) => child.once("exit", done));
   send({ type: "close" });
-  const timer = setTimeout(() => child.kill("SIGKILL"), RETIRE_MS);
-  await ended;
+  const timer = setTimeout(() => child.kill("SIGKILL"), SHUTDOWN_MS);
+  await exited;
   clearTimeout(timer);
 }

@@ -8,7 +8,7 @@ describe("createConversionRegistration(cluster, print)", () => {
     const used: PropertyKey[] = [];
     const connection = new Proxy({} as ClusterConnection, { get: (_, method) => void used.push(method) });
     const lines: string[] = [];
-    const cluster = { connection, name: "dev", isOwn: false } as Parameters<typeof createConversionRegistration>[0];
+    const cluster = { connection, name: "dev", isLocal: false } as Parameters<typeof createConversionRegistration>[0];
     const registration = createConversionRegistration(cluster, (line) => lines.push(line));
     const crd = "widgets.example.com";
     await registration.update([{ crd, path: `/convert/${crd}`, versions: ["v2", "v1"] }], "https://127.0.0.1", "");

@@ -31,7 +31,8 @@ export async function setUpServiceAccount(
     });
   };
   await ensure("v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name: namespace } });
-  // The generated roles can need namespaces that don't exist here. `context.cluster` still enforces the declarations.
+  // Bind cluster-admin, because the generated roles can refer to namespaces that don't exist here. `context.cluster`
+  // still limits each plugin to the access that it declares.
   await ensure(`${RBAC}/v1/clusterrolebindings`, {
     apiVersion: `${RBAC}/v1`,
     kind: "ClusterRoleBinding",
@@ -46,7 +47,7 @@ export async function setUpServiceAccount(
     return (status as { allowed: boolean }).allowed;
   };
   const path = join(plane.dir, `${namespace}.${name}.kubeconfig`);
-  // After a hot reload, the previous plugins are still using this file.
+  // Don't rewrite the file on a hot reload, because the previous plugins are still using it.
   if (existsSync(path)) return path;
   await waitUntil(isAuthorized, { what: `the RBAC permissions of ${username}` });
   const kubeconfig = {

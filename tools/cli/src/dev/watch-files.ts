@@ -17,7 +17,7 @@ export function watchFiles(
   onChange: (file: string) => void,
   onError: (error: Error) => void,
 ): FileWatcher {
-  // chokidar does not notice a missing file in a missing folder, so it gets a folder that exists, and a filter.
+  // chokidar does not notice a missing file in a missing folder, so watch an existing ancestor and filter its contents.
   const folders = new Set([root]);
   const watcher = watch(root, {
     ignoreInitial: true,
@@ -29,6 +29,7 @@ export function watchFiles(
   watcher.on("error", (error) => onError(error as Error));
   return {
     add(file) {
+      // Allow each ancestor of the file, up to one that is already allowed or that contains the root.
       let top: string | undefined;
       for (let folder = dirname(file); !folders.has(folder); folder = dirname(folder)) {
         folders.add(folder);

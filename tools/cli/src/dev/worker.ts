@@ -1,92 +1,42 @@
 /**
- * Process that runs the plugins of a configuration file for `gatewright dev`. A changed file needs a new process, because
- * Node cannot import a module again.
+ * Process that runs the plugins of a configuration file for `gatewright dev`. Each reload needs a new process, because
+ * Node.js can't re-import a module.
  */
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, type Server } from "node:http";
 import { close as closeDebugger, open as openDebugger } from "node:inspector";
 import { registerHooks } from "node:module";
 import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import {
-  type AdmissionRequest,
   type ClusterConnection,
-  type ConversionEndpoint,
   definePlugin,
   type Logger,
   type Plugin,
   type ServerOptions,
-  type WebhookEndpoint,
+  type Webhooks,
 } from "@gatewright/core";
 import { loadWebhooks } from "@gatewright/core/config";
 import { createLogger, handleUncaughtErrors, onPluginCode, silentLogger } from "@gatewright/core/diagnostics";
 import { createDedicatedWebhooks } from "@gatewright/core/review";
-import { type RecordedReview, recordReviews } from "@gatewright/inspector";
+import { recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import Koa from "koa";
-import { getNamespaceSelectors, inspectConfigFile } from "@gatewright/server/config";
+import { getNamespaceSelectors, inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { getServerIdentity, type ServerIdentity } from "../arguments/cluster.ts";
 import type { PluginRead } from "./missing-resources.ts";
-import type { DevCluster } from "./open-cluster.ts";
-
-/** What the plugins of a configuration file need from the cluster. */
-export interface Requirements {
-  readonly server: ServerIdentity;
-  readonly reads: readonly PluginRead[];
-}
-
-export interface PreparedCluster {
-  /** The cluster of `gatewright dev`. Plugins use it instead of the cluster in the configuration file. */
-  readonly cluster: DevCluster["options"] & { readonly url: string };
-  /** The reads whose resource isn't installed. */
-  readonly missing: readonly PluginRead[];
-}
-
-export type ToWorker =
-  | {
-      readonly type: "load";
-      readonly config: string;
-      /** Plugins to leave out. */
-      readonly skip?: readonly string[] | undefined;
-      /** Whether plugins with `reconcile` may change the cluster. */
-      readonly reconciles: boolean;
-      /** First part of all URL paths. Without it, other users of this machine could send reviews. */
-      readonly secretPath: string;
-    }
-  /** The response to `prepare`. */
-  | ({ readonly type: "prepared" } & PreparedCluster)
-  /** Opens the port for a debugger. */
-  | { readonly type: "debug"; readonly port: number }
-  | { readonly type: "review"; readonly path: string; readonly request: AdmissionRequest }
-  | { readonly type: "close" };
-
-export type LoadMessage = Extract<ToWorker, { type: "load" }>;
-
-export type FromWorker =
-  | { readonly type: "file"; readonly path: string }
-  | { readonly type: "prepare"; readonly requirements: Requirements }
-  | {
-      readonly type: "ready";
-      readonly requirements: Requirements;
-      readonly port: number;
-      readonly endpoints: readonly WebhookEndpoint[];
-      readonly conversions: readonly ConversionEndpoint[];
-    }
-  | { readonly type: "failed"; readonly message: string }
-  /** Code of this plugin runs before the worker is ready. Undefined after its end. */
-  | { readonly type: "loading"; readonly plugin: string | undefined }
-  | { readonly type: "review"; readonly review: RecordedReview }
-  /** A request of the inspector cannot be reviewed. */
-  | { readonly type: "rejected"; readonly id: string; readonly message: string };
+import { withoutDuplicates } from "./worker-log.ts";
+import type { FromWorker, LoadMessage, PreparedCluster, ToWorker } from "./worker-messages.ts";
 
 const send = (message: FromWorker): void => void process.send?.(message);
 
+// Report the project's imported files, so that the parent process can watch them.
 registerHooks({
   resolve(specifier, context, next) {
     try {
       return next(specifier, context);
     } catch (error) {
-      // The missing file is possibly created later.
+      // Watch a missing file too, so that creating it triggers a reload.
       const { url = "" } = error as { url?: string };
       if (url.startsWith("file:")) send({ type: "file", path: fileURLToPath(url) });
       throw error;
@@ -103,39 +53,62 @@ registerHooks({
 async function load(message: LoadMessage): Promise<void> {
   const { config, skip, reconciles, secretPath } = message;
   onPluginCode((plugin) => send({ type: "loading", plugin }));
-  const { file, options } = await inspectConfigFile(config, {
+  const inspected = await inspectConfigFile(config, {
     importPlugin: (name) => import(name),
     env: process.env,
     skip,
   });
-  const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, aroundClusterCall, middleware = [] } = options;
+  const { file, options } = inspected;
   const logger = createLogger("warn");
   handleUncaughtErrors(logger, () => process.exit(1));
   const requirements = { server: getServerIdentity(file), reads: await listReads(options) };
   send({ type: "prepare", requirements });
   const [{ cluster, missing }] = (await once(process, "message")) as [PreparedCluster];
   const log = withoutDuplicates(logger, missing);
-  const webhooks = await createDedicatedWebhooks(
-    recordReviews(
-      {
-        webhooks: reconciles ? options.webhooks : withoutReconcile(options.webhooks),
-        conversions: options.conversions ?? [],
-        otherNamespaceSelectors: getNamespaceSelectors(file),
-        log,
-        watchdog: options.watchdog ?? true,
-        ...(options.cluster !== undefined && { cluster: () => connect(cluster, requirements.server) }),
-        // In a cluster with other users, `gatewright dev` writes nothing.
-        ...(reconciles && options.events === true && { events: true }),
-        ...(leaderElection !== undefined && { leaderElection }),
-        ...(maxRequestBytes !== undefined && { maxRequestBytes }),
-        ...(aroundReview !== undefined && { aroundReview }),
-        ...(aroundHandler !== undefined && { aroundHandler }),
-        ...(aroundClusterCall !== undefined && { aroundClusterCall }),
-      },
-      (review) => send({ type: "review", review }),
-    ),
-  );
+  const webhooks = await startWebhooks(inspected, { cluster, reconciles, log });
   onPluginCode(undefined);
+  const server = await listen(webhooks, options, secretPath);
+  process.on("message", (command: ToWorker) => {
+    if (command.type === "debug") openDebugger(command.port, "127.0.0.1");
+    if (command.type === "review") void replay(webhooks, command);
+    if (command.type === "close") void shutDown(server, webhooks);
+  });
+  const { port } = server.address() as AddressInfo;
+  send({ type: "ready", requirements, port, endpoints: webhooks.endpoints, conversions: webhooks.conversions });
+}
+
+/** Sets up the plugins, and sends each of their reviews to the parent process. */
+function startWebhooks(
+  { file, options }: InspectedConfigFile,
+  { cluster, reconciles, log }: { cluster: PreparedCluster["cluster"]; reconciles: boolean; log: Logger },
+): Promise<Webhooks> {
+  const devOptions: Parameters<typeof createDedicatedWebhooks>[0] = {
+    ...pickDefined(options, [
+      "leaderElection",
+      "maxRequestBytes",
+      "aroundReview",
+      "aroundHandler",
+      "aroundClusterCall",
+    ]),
+    webhooks: reconciles ? options.webhooks : withoutReconcile(options.webhooks),
+    conversions: options.conversions ?? [],
+    otherNamespaceSelectors: getNamespaceSelectors(file),
+    log,
+    watchdog: options.watchdog ?? true,
+  };
+  if (options.cluster !== undefined) devOptions.cluster = () => connect(cluster, getServerIdentity(file));
+  // Don't write Events to a shared cluster.
+  if (reconciles && options.events === true) devOptions.events = true;
+  return createDedicatedWebhooks(recordReviews(devOptions, (review) => send({ type: "review", review })));
+}
+
+function pickDefined<T, Key extends keyof T>(object: T, keys: readonly Key[]): Pick<T, Key> {
+  const entries = keys.filter((key) => object[key] !== undefined).map((key) => [key, object[key]]);
+  return Object.fromEntries(entries);
+}
+
+/** Serves the webhooks under `secretPath`, on a free loopback port. */
+async function listen(webhooks: Webhooks, { middleware = [] }: ServerOptions, secretPath: string): Promise<Server> {
   const app = new Koa();
   for (const handler of [...middleware, webhooks.koaMiddleware]) app.use(handler);
   const handle = app.callback();
@@ -145,31 +118,26 @@ async function load(message: LoadMessage): Promise<void> {
     request.url = url.slice(secretPath.length);
     void handle(request, response);
   });
-  const review = async ({ path, request }: Extract<ToWorker, { type: "review" }>) => {
-    try {
-      await webhooks.review(path, request);
-    } catch (error) {
-      const id = `${path}/${request.uid}`;
-      send({ type: "rejected", id, message: (error as Error).message });
-    }
-  };
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  const close = async (): Promise<void> => {
-    closeDebugger();
-    server.close();
-    server.closeIdleConnections();
-    await once(server, "close");
-    await webhooks.close();
-    process.exit();
-  };
-  process.on("message", (message: ToWorker) => {
-    if (message.type === "debug") openDebugger(message.port, "127.0.0.1");
-    if (message.type === "review") void review(message);
-    if (message.type === "close") void close();
-  });
-  const { port } = server.address() as AddressInfo;
-  send({ type: "ready", requirements, port, endpoints: webhooks.endpoints, conversions: webhooks.conversions });
+  return server;
+}
+
+async function replay(webhooks: Webhooks, { path, request }: Extract<ToWorker, { type: "review" }>): Promise<void> {
+  try {
+    await webhooks.review(path, request);
+  } catch (error) {
+    send({ type: "rejected", id: `${path}/${request.uid}`, message: (error as Error).message });
+  }
+}
+
+async function shutDown(server: Server, webhooks: Webhooks): Promise<void> {
+  closeDebugger();
+  server.close();
+  server.closeIdleConnections();
+  await once(server, "close");
+  await webhooks.close();
+  process.exit();
 }
 
 async function listReads({ webhooks, conversions = [] }: ServerOptions): Promise<PluginRead[]> {
@@ -193,26 +161,6 @@ async function connect(
     `the kubeconfig's current context is now ${connection.url}, but the webhooks are registered in ${url}: ` +
       "switch back, or restart gatewright dev",
   );
-}
-
-/** Returns a logger without the lines about failed reviews and missing resources, which `gatewright dev` prints itself. */
-function withoutDuplicates(log: Logger, missing: readonly PluginRead[]): Logger {
-  const isMissingResource = (fields: object | string): boolean => {
-    const { resource, err } = (fields ?? {}) as { resource?: string; err?: { status?: number } };
-    return err?.status === 404 && missing.some((read) => read.resource === resource);
-  };
-  const without =
-    (level: "warn" | "error", message: string) =>
-    (...line: [object | string, string?]): void => {
-      if (line[1] !== message && !isMissingResource(line[0])) (log[level] as (...given: unknown[]) => void)(...line);
-    };
-  return {
-    debug: log.debug.bind(log),
-    info: log.info.bind(log),
-    warn: without("warn", "slow plugin"),
-    error: without("error", "plugin error"),
-    child: (fields) => withoutDuplicates(log.child(fields), missing),
-  };
 }
 
 /** Returns the webhooks without the background work of their plugins, which would change the whole cluster. */
@@ -240,7 +188,7 @@ process.once("message", (message: ToWorker) => {
     send({ type: "failed", message: error instanceof Error ? error.message : String(error) });
   });
 });
-// The parent process has ended.
+// Don't outlive the parent process.
 process.once("disconnect", () => process.exit());
-// Ctrl-C in a terminal reaches all processes, but `gatewright dev` decides when a worker ends.
+// Ignore Ctrl-C, which reaches the whole process group, so that the parent controls when a worker exits.
 process.on("SIGINT", () => {});

@@ -1,5 +1,4 @@
 import { randomBytes } from "node:crypto";
-import { once } from "node:events";
 import { appendFileSync, closeSync, openSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
@@ -7,9 +6,10 @@ import { type Inspector, type RecordedReview, ReviewStore, startInspector } from
 import { type ClusterOptions, openCluster } from "../arguments/cluster.ts";
 import { explainMatch } from "./explain-match.ts";
 import { connectToPods } from "../status/pod-client.ts";
-import { listConfigurations, readDeployment } from "../status/read-status.ts";
+import { listConfigurations, readDeployment } from "../status/read-installation.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { withProgress } from "../terminal/progress.ts";
+import { CLEAR_LINE, withProgress } from "../terminal/progress.ts";
+import { waitForShutdownSignal } from "../terminal/signals.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { type FollowOptions, type FollowedReplicas, followReplicas } from "./follow-replicas.ts";
 
@@ -29,8 +29,11 @@ export interface RecordOptions extends ServerReference {
   readonly output: string;
 }
 
-/** Time in which reviews are collected, so that those of several replicas are in the order of their time. */
-const COLLECT_MS = 300;
+/** How long reviews are buffered, so that those from different replicas can be sorted by time. */
+const BUFFER_MS = 300;
+
+/** A recording shows its progress right away. */
+const PROGRESS_DELAY_MS = 0;
 
 /** Runs `gatewright inspect` until Ctrl-C or SIGTERM. */
 export async function runInspect(terminal: Terminal, options: InspectOptions): Promise<void> {
@@ -44,7 +47,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
     let inspector: Inspector | undefined;
     const replicas = follow({
       reviewed(review) {
-        if (waiting.length === 0) setTimeout(flush, COLLECT_MS);
+        if (waiting.length === 0) setTimeout(flush, BUFFER_MS);
         waiting.push(review);
       },
       changed: () => inspector?.stateChanged(),
@@ -66,7 +69,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
       throw new CommandError(message, exitCodes.rejected);
     });
     terminal.stdout.write(`Inspector: ${inspector.url}\n`);
-    await waitForSignal();
+    await waitForShutdownSignal();
     await inspector.close();
   });
 }
@@ -76,12 +79,12 @@ export async function runRecord(terminal: Terminal, options: RecordOptions): Pro
   const { stdout, stderr, isTTY, cwd } = terminal;
   const { output } = options;
   await withServer(terminal, options, async (_connection, follow) => {
-    const { promise: ended, reject, resolve: stop } = Promise.withResolvers<void>();
-    void waitForSignal().then(stop);
+    const { promise: stopped, reject, resolve: stop } = Promise.withResolvers<void>();
+    void waitForShutdownSignal().then(stop);
     process.stdout.once("error", () => stop());
     const file = output === "-" ? undefined : createFile(resolve(cwd, output), output);
     let count = 0;
-    const clear = isTTY.stderr ? "\r\u001B[K" : "";
+    const clear = isTTY.stderr ? CLEAR_LINE : "";
     await withProgress(
       terminal,
       "waiting for reviews",
@@ -100,9 +103,9 @@ export async function runRecord(terminal: Terminal, options: RecordOptions): Pro
           },
           log: (line) => void stderr.write(`${clear}${line}\n`),
         });
-        await ended;
+        await stopped;
       },
-      0,
+      PROGRESS_DELAY_MS,
     );
     if (file === undefined) return;
     closeSync(file);
@@ -148,8 +151,4 @@ function createFile(path: string, name: string): number {
     const reason = code === "EEXIST" ? `${name} already exists: choose another file, or delete it` : message;
     throw new CommandError(reason, exitCodes.rejected);
   }
-}
-
-async function waitForSignal(): Promise<void> {
-  await Promise.race([once(process, "SIGINT"), once(process, "SIGTERM")]);
 }

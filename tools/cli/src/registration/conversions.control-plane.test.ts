@@ -262,7 +262,7 @@ describe("a server with a conversion, on a real API server", () => {
   it("is registered by gatewright dev, in place of the Service in the CustomResourceDefinition", async () => {
     const clientConfig = { url: null, service: { name: "gatewright", namespace: "default" } };
     await patchCrd({ spec: { conversion: { webhook: { clientConfig } } } });
-    const registration = createConversionRegistration({ connection: admin, name: "dev", isOwn: true }, record);
+    const registration = createConversionRegistration({ connection: admin, name: "dev", isLocal: true }, record);
     try {
       await registration.update(server.conversions, url, (await getCas()).join(""));
       await untilRegistered();

@@ -17,7 +17,7 @@ export async function readCaFile(path: string, label: string): Promise<string> {
     throw reject("contains a private key: use a file with only the CA certificate");
   }
   const { certificates } = readCertificates(pem);
-  // API servers also trust a self-signed certificate without the extension value CA:TRUE.
+  // Accept self-signed certificates too, because API servers trust them even without CA:TRUE.
   const cas = certificates.filter(({ ca, subject, issuer }) => ca || subject === issuer);
   if (cas.length === 0) throw reject("has no CA certificate");
   return pem;

@@ -46,7 +46,11 @@ export function registerCommand(terminal: Terminal): Command {
 
 async function run(terminal: Terminal, options: Options): Promise<void> {
   await registerWebhooks(terminal, options);
-  if (options.dryRun === true) return;
+  if (options.dryRun !== true) await checkForObsoleteObjects(terminal, options);
+}
+
+/** @throws CommandError if objects that were removed from the configuration file may still be active */
+async function checkForObsoleteObjects(terminal: Terminal, options: Options): Promise<void> {
   const { compareWithFile } = await import("../status/compare-with-file.ts");
   const { config } = options;
   const file = await readServerNames(terminal, config);
@@ -62,11 +66,12 @@ async function run(terminal: Terminal, options: Options): Promise<void> {
 }
 
 async function registerWebhooks(terminal: Terminal, options: Options): Promise<void> {
-  const { planRegistration, register } = await import("./register.ts");
+  const { planRegistration } = await import("./plan-registration.ts");
+  const { register } = await import("./register.ts");
   const { findReachabilityError, REACHABILITY_ADVICE } = await import("@gatewright/kubernetes/registration");
   const { config, caFile, namespace } = options;
   const plan = await planRegistration(terminal, config, caFile, namespace);
-  // The output is a list of whole objects, and the command changes only one field of a CustomResourceDefinition.
+  // Report conversions on stderr, because the output lists whole objects and only one field of each CRD changes.
   const showConversions = (verb: string) => {
     for (const { crd } of plan.conversions ?? []) {
       terminal.stderr.write(`CustomResourceDefinition ${crd} ${verb} this server as its conversion webhook\n`);

@@ -7,7 +7,8 @@ import { ClassConnection } from "../../../../packages/testing/test/class-connect
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { testCa, testCertificate } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { planRegistration, type RegistrationPlan, register } from "./register.ts";
+import { planRegistration, type RegistrationPlan } from "./plan-registration.ts";
+import { register } from "./register.ts";
 import { checkOnlyServer, unregister } from "./unregister.ts";
 
 const NAMESPACE = "gatewright-system";
@@ -56,7 +57,7 @@ describe("registration of the webhooks", () => {
     const config = await folder.write("gatewright.yaml", text);
     return planRegistration(createTestTerminal(), config, undefined);
   };
-  const options = { timeoutSeconds: 5, showProgress() {}, everyMs: 5 };
+  const options = { timeoutSeconds: 5, showProgress() {}, pollIntervalMs: 5 };
   const found = (connection: ClusterConnection) => connection.get(CONFIGURATIONS.validate, "gatewright");
   const rejection = (promise: Promise<unknown>) =>
     promise.then(

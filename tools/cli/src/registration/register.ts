@@ -1,12 +1,5 @@
-import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  type ClusterConnection,
-  ConfigurationError,
-  type ConversionEndpoint,
-  describeServer,
-  type WebhookEndpoint,
-} from "@gatewright/core";
+import type { ClusterConnection, ConversionEndpoint } from "@gatewright/core";
 import { findTrustError } from "@gatewright/core/tls";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { decodeSecret, getCalledHost, type Secret, SECRETS } from "@gatewright/kubernetes/certificates";
@@ -18,34 +11,27 @@ import {
   findOtherOwner,
   ensureRegistrationOwner,
   findUnknownVersions,
-  findForbiddenExclusions,
   getServiceError,
   getTemplate,
   type LiveCrd,
-  reachabilityEndpoint,
   readConfigurations,
   type RegistrationSettings,
-  registrationSettings,
   setUnregistered,
   writeConfigurations,
   writeConversion,
 } from "@gatewright/kubernetes/registration";
-import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
-import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../arguments/cluster.ts";
+import type { RegistrationPlan } from "./plan-registration.ts";
 
-/**
- * Options of the function `register`. Without `timeoutSeconds`, the function does not wait for the rollout of the
- * server.
- */
+const POLL_INTERVAL_MS = 1_000;
+
 export interface RegisterOptions {
+  /** How long to wait for the server's rollout. Undefined skips the wait. */
   readonly timeoutSeconds: number | undefined;
   readonly showProgress: Print;
   /** Interval between checks of the Deployment, in milliseconds. @default 1000 */
-  readonly everyMs?: number;
+  readonly pollIntervalMs?: number;
 }
 
 /**
@@ -58,13 +44,13 @@ export interface RegisterOptions {
 export async function register(
   connection: ClusterConnection,
   plan: RegistrationPlan,
-  { timeoutSeconds, showProgress, everyMs }: RegisterOptions,
+  { timeoutSeconds, showProgress, pollIntervalMs }: RegisterOptions,
 ): Promise<WebhookConfiguration[]> {
-  const { name, installation } = plan.settings;
-  if (timeoutSeconds !== undefined) {
-    await awaitRollout(connection, plan.settings, timeoutSeconds, showProgress, everyMs);
-  }
   const { settings, port } = plan;
+  const { name, installation } = settings;
+  if (timeoutSeconds !== undefined) {
+    await awaitRollout(connection, settings, timeoutSeconds, showProgress, pollIntervalMs);
+  }
   const scope = { namespace: settings.namespace };
   const deployment = await connection.get(DEPLOYMENTS, settings.deployment, scope);
   const pod = getTemplate(deployment);
@@ -83,26 +69,26 @@ export async function register(
     const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
     throw new CommandError(message, exitCodes.rejected);
   });
-  const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
+  const options = { ...settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
   showProgress(`registering ${name}`);
-  // Admission webhooks can need the conversions.
+  // Register the conversions first, because admission webhooks can depend on them.
   await writeConversions(connection, plan, caBundle);
-  // After `gatewright unregister`, the server does not register its webhooks before this call.
-  await setUnregistered(connection, plan.settings, false);
+  // Undo `gatewright unregister`, so that the server resumes registering its webhooks.
+  await setUnregistered(connection, settings, false);
   await writeConfigurations(connection, desired, live);
   return desired;
 }
 
-/** Number of attempts to write the conversions. The server can write the same fields at the end of its rollout. */
-const ATTEMPTS = 5;
+/** Conflicts are retried, because the server may write the same conversions at the end of its rollout. */
+const MAX_ATTEMPTS = 5;
 
 async function writeConversions(
   connection: ClusterConnection,
   plan: RegistrationPlan,
   caBundle: string | undefined,
 ): Promise<void> {
-  // cert-manager can renew the CA. If the server does not update the `caBundle`, the cainjector must.
+  // cert-manager can renew the CA, so leave the `caBundle` to its cainjector unless the server keeps it up to date.
   const isInjected = plan.settings.certManager !== undefined && plan.isSelfRegistering !== true;
   const options = { ...plan.settings, caBundle: isInjected ? undefined : caBundle };
   for (let attempt = 1; ; attempt++) {
@@ -111,7 +97,7 @@ async function writeConversions(
       for (const [endpoint, crd] of crds) await writeConversion(connection, crd, endpoint, options);
       return;
     } catch (error) {
-      if ((error as { status?: unknown }).status !== 409 || attempt === ATTEMPTS) throw error;
+      if ((error as { status?: unknown }).status !== 409 || attempt === MAX_ATTEMPTS) throw error;
     }
   }
 }
@@ -134,87 +120,6 @@ async function readCrds(
     crds.set(endpoint, crd);
   }
   return crds;
-}
-
-export type CaSource =
-  | { readonly kind: "pem"; readonly pem: string }
-  /** `ca.crt` of a Secret in the server's namespace. */
-  | { readonly kind: "secret"; readonly name: string };
-
-/**
- * Result of `planRegistration`: the settings, the endpoints and the source of the CA with which webhooks are
- * registered.
- */
-export interface RegistrationPlan {
-  readonly settings: RegistrationSettings;
-  readonly endpoints: readonly WebhookEndpoint[];
-  /** @default none */
-  readonly conversions?: readonly ConversionEndpoint[];
-  /** Whether the server also registers its webhooks itself. @default false */
-  readonly isSelfRegistering?: boolean;
-  /** The port on which the server listens. */
-  readonly port: number;
-  readonly ca: CaSource;
-}
-
-/**
- * Reads from a configuration file which webhooks must be registered, and how. Imports the plugins, but does not start
- * them.
- *
- * @param caFile - CA to use instead of the configured one; relative to the terminal's folder
- * @param namespace - namespace of the server if the file does not contain it
- * @throws ConfigurationError with all errors in the file
- * @throws CommandError if the CA is not known
- */
-export async function planRegistration(
-  { cwd }: Pick<Terminal, "cwd">,
-  config: string,
-  caFile: string | undefined,
-  namespace: string = DEFAULT_NAMESPACE,
-): Promise<RegistrationPlan> {
-  const inspected = await inspectConfigFile(resolve(cwd, config), {
-    importPlugin: (name) => import(name),
-  });
-  const description = await describeServer(inspected.options);
-  const { registration } = inspected;
-  const settings = registrationSettings(registration, { namespace });
-  const endpoints = [...description.endpoints, reachabilityEndpoint(settings.name)];
-  const forbidden = findForbiddenExclusions(endpoints, settings.namespace);
-  if (forbidden.length > 0) {
-    throw new ConfigurationError(forbidden.map(inspected.locate), config);
-  }
-  const { port = DEFAULT_PORT } = inspected.file;
-  const { conversions } = description;
-  const plan = { settings, endpoints, conversions, port, isSelfRegistering: inspected.file.registration !== undefined };
-  if (caFile === undefined) return { ...plan, ca: await getCaSource(inspected, settings) };
-  const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
-  return { ...plan, ca: { kind: "pem", pem } };
-}
-
-async function getCaSource(
-  { file, path, secretName }: InspectedConfigFile,
-  { certManager }: RegistrationSettings,
-): Promise<CaSource> {
-  if (secretName !== undefined) return { kind: "secret", name: secretName };
-  if (certManager !== undefined) {
-    // `gatewright manifests` uses the same name.
-    const [, certificate = ""] = certManager.split("/");
-    return { kind: "secret", name: `${certificate}-tls` };
-  }
-  const { files, development } = file.tls ?? {};
-  if (files !== undefined && files.ca === undefined) {
-    const message =
-      "the CA of the server's certificate is unknown: use --ca-file, or set tls.files.ca in the configuration";
-    throw new CommandError(message, exitCodes.wrongUsage);
-  }
-  const source = files === undefined ? "the development certificate's CA" : "tls.files.ca";
-  const developmentCa = join(development?.folder ?? ".gatewright", "ca.crt");
-  const pemFile = resolve(dirname(path), files?.ca ?? developmentCa);
-  const pem = await readCaFile(pemFile, `${source} ${pemFile}`).catch((error: CommandError) => {
-    // The file often exists only in the server's pods.
-    throw new CommandError(`${error.message}\nto use another file, use --ca-file`, error.exitCode);
-  });
-  return { kind: "pem", pem };
 }
 
 /**
@@ -243,8 +148,6 @@ async function readCaBundle(
   throw new CommandError(message, exitCodes.rejected);
 }
 
-const EVERY_MS = 1_000;
-
 /**
  * Waits until the rollout of the server's Deployment is complete, and then for `settleMs`. Returns immediately if the
  * Deployment is optional and does not exist.
@@ -256,7 +159,7 @@ async function awaitRollout(
   settings: RegistrationSettings,
   timeoutSeconds: number,
   showProgress: Print,
-  everyMs: number = EVERY_MS,
+  pollIntervalMs: number = POLL_INTERVAL_MS,
 ): Promise<void> {
   const { deployment, namespace } = settings;
   const checkRollout = createRolloutCheck(settings);
@@ -274,6 +177,6 @@ async function awaitRollout(
       throw new CommandError(message, exitCodes.rejected);
     }
     showProgress(rollout.reason);
-    await delay(everyMs);
+    await delay(pollIntervalMs);
   }
 }

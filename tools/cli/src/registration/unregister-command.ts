@@ -7,6 +7,7 @@ import { addExamples } from "../arguments/program.ts";
 import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
+import type { Unregistered } from "./unregister.ts";
 
 interface Options extends ClusterOptions {
   readonly config: string;
@@ -26,10 +27,10 @@ export function unregisterCommand(terminal: Terminal): Command {
     .option("--dry-run", "only show the webhook configurations")
     .addOption(outputOption())
     .action((options: Options) => {
-      // In an outage, the user can be in any folder. So a missing gatewright.yaml is no error.
-      const isMissing =
+      // Tolerate a missing default file, so that the command works from any directory during an outage.
+      const isConfigMissing =
         command.getOptionValueSource("config") === "default" && !existsSync(resolve(terminal.cwd, options.config));
-      return run(terminal, options, isMissing);
+      return run(terminal, options, isConfigMissing);
     });
   addClusterOptions(command);
   addExamples(command, [
@@ -39,33 +40,37 @@ export function unregisterCommand(terminal: Terminal): Command {
   return command;
 }
 
-async function run(terminal: Terminal, options: Options, isMissing: boolean): Promise<void> {
+async function run(terminal: Terminal, options: Options, isConfigMissing: boolean): Promise<void> {
   const { config, dryRun = false } = options;
-  const { name = isMissing ? "gatewright" : undefined } = options;
-  const { checkOnlyServer, describeConversions, namedInstallation, unregister } = await import("./unregister.ts");
-  const named = name === undefined ? await namedInstallation(terminal, config) : { name, installation: undefined };
+  const name = options.name ?? (isConfigMissing ? "gatewright" : undefined);
+  const { checkOnlyServer, describeConversions, readInstallationNames, unregister } = await import("./unregister.ts");
+  const target = name === undefined ? await readInstallationNames(terminal, config) : { name, installation: undefined };
   const result = await withCluster(terminal, options, async (connection) => {
-    if (isMissing && options.name === undefined) await checkOnlyServer(connection);
-    const unregistered = await unregister(connection, named, dryRun);
+    if (isConfigMissing && options.name === undefined) await checkOnlyServer(connection);
+    const unregistered = await unregister(connection, target, dryRun);
     return {
       ...unregistered,
-      notes: [...unregistered.notes, ...(await describeConversions(connection, named))],
+      notes: [...unregistered.notes, ...(await describeConversions(connection, target))],
     };
   });
   for (const note of result.notes) terminal.stderr.write(`${note}\n`);
-  await writeOutput(terminal, options.output, { ...named, ...result }, () => {
-    const lines = result.deleted.map(({ kind, name }) => `${kind} ${name} ${dryRun ? "would be deleted" : "deleted"}`);
-    if (lines.length === 0) {
-      lines.push(
-        `no webhook configuration has the name ${named.name}`,
-        "to list all, run kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations -l app.kubernetes.io/managed-by=gatewright",
-      );
-    }
-    if (result.isMarked) {
-      lines.push("the server does not register its webhooks again until you run gatewright register");
-    }
-    return lines.join("\n");
-  });
-  // With a configuration file this is no error, because its webhooks can already be unregistered.
+  await writeOutput(terminal, options.output, { ...target, ...result }, () =>
+    formatResult(result, target.name, options),
+  );
+  // Finding nothing is an error only without a configuration file. With one, the webhooks may already be unregistered.
   if (name !== undefined && result.deleted.length === 0) throw exitWith(exitCodes.rejected);
+}
+
+function formatResult(result: Unregistered, requestedName: string, { dryRun }: Options): string {
+  const lines = result.deleted.map(({ kind, name }) => `${kind} ${name} ${dryRun ? "would be deleted" : "deleted"}`);
+  if (lines.length === 0) {
+    lines.push(
+      `no webhook configuration has the name ${requestedName}`,
+      "to list all, run kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations -l app.kubernetes.io/managed-by=gatewright",
+    );
+  }
+  if (result.isMarked) {
+    lines.push("the server does not register its webhooks again until you run gatewright register");
+  }
+  return lines.join("\n");
 }

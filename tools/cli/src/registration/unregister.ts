@@ -29,7 +29,7 @@ export interface Unregistered {
  */
 async function findRegistered(
   connection: Pick<ClusterConnection, "get">,
-  { name, installation }: NamedInstallation,
+  { name, installation }: InstallationNames,
 ): Promise<KubernetesObject[]> {
   const found: KubernetesObject[] = [];
   for (const resource of Object.values(CONFIGURATIONS)) {
@@ -58,11 +58,11 @@ async function findRegistered(
  */
 export async function unregister(
   connection: ClusterConnection,
-  named: NamedInstallation,
+  target: InstallationNames,
   isDryRun = false,
 ): Promise<Unregistered> {
-  const { name, installation } = named;
-  const found = await findRegistered(connection, named);
+  const { name, installation } = target;
+  const found = await findRegistered(connection, target);
   if (isDryRun) {
     return { deleted: found.map(({ kind }) => ({ kind, name })), isMarked: false, notes: [] };
   }
@@ -76,7 +76,7 @@ export async function unregister(
       notes.push("if a server without a Deployment is still running, stop it, or it will register its webhooks again");
     }
   } catch (error) {
-    // The configurations are deleted anyway.
+    // Report the failure, but still delete the configurations.
     const { message } = error as Error;
     notes.push(`the server may register its webhooks again, because its Deployment cannot be changed (${message})`);
   }
@@ -86,7 +86,7 @@ export async function unregister(
 /** Returns a note if CustomResourceDefinitions still call the server for conversions. */
 export async function describeConversions(
   connection: Pick<ClusterConnection, "list">,
-  { name, installation }: NamedInstallation,
+  { name, installation }: InstallationNames,
 ): Promise<string[]> {
   // The webhooks are unregistered, so an error here must not fail the command.
   const crds = await listConvertedCrds(connection, name, installation).catch(() => []);
@@ -94,7 +94,7 @@ export async function describeConversions(
 }
 
 /**
- * Checks that the user can only mean one server, because no configuration file or option names it.
+ * Checks that at most one server is registered. Call it when neither a configuration file nor a flag selects one.
  *
  * @throws CommandError if several servers have registered webhooks
  */
@@ -111,7 +111,7 @@ export async function checkOnlyServer(connection: Pick<ClusterConnection, "list"
 }
 
 /** Names with which `gatewright unregister` finds the webhook configurations of a server. */
-export interface NamedInstallation {
+export interface InstallationNames {
   /** Name of both webhook configurations. */
   readonly name: string;
   /** `namespace/deployment`. Undefined matches all installations. */
@@ -124,14 +124,17 @@ export interface NamedInstallation {
  *
  * @throws CommandError if the file cannot be read or is not YAML
  */
-export async function namedInstallation(terminal: Pick<Terminal, "cwd">, config: string): Promise<NamedInstallation> {
+export async function readInstallationNames(
+  terminal: Pick<Terminal, "cwd">,
+  config: string,
+): Promise<InstallationNames> {
   const file = await readServerNames(terminal, config).catch((error: CommandError) => {
     const message = `${error.message}\nto use another file, use -c FILE; without a file, run gatewright unregister --name gatewright`;
     throw new CommandError(message, error.exitCode);
   });
   const { name = "gatewright", namespace = DEFAULT_NAMESPACE } = file.deployment ?? {};
   const registered = file.registration?.name ?? name;
-  // Without `deployment`, the server can run on a laptop, in the namespace of the kubeconfig's context.
+  // Without `deployment`, match any installation: the server may run locally, in its kubeconfig's namespace.
   const installation = file.deployment == null ? undefined : `${namespace}/${name}`;
   return { name: registered, installation };
 }

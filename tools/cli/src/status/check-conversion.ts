@@ -8,7 +8,7 @@ const TIMEOUT_MS = 35_000;
  * Reads one object of a CustomResourceDefinition in each served version, so that the API server calls the webhook. This
  * also works after `gatewright unregister`.
  *
- * @throws ClusterError if the objects cannot be read for another reason, such as a missing right
+ * @throws ClusterError if the objects cannot be read for another reason, such as a missing RBAC permission
  */
 export async function checkConversion(
   connection: Pick<ClusterConnection, "get" | "list">,
@@ -25,16 +25,19 @@ export async function checkConversion(
   try {
     const { items } = await connection.list(toResource(listed), { limit: 1, timeoutMs: TIMEOUT_MS });
     const { name, namespace } = items[0]?.metadata ?? {};
-    if (name === undefined)
+    if (name === undefined) {
       return { status: "ok", details: "registered, but not called, because there are no objects" };
-    // A list can come from the API server's cache, but one object comes from etcd.
-    for (const version of versions)
+    }
+    // Get the object by name, which reads it from etcd. A list may be served from the API server's cache.
+    for (const version of versions) {
       await connection.get(toResource(version), name, { namespace, timeoutMs: TIMEOUT_MS });
+    }
     return { status: "ok", details: `the API server can read an object as ${versions.join(", ")}` };
   } catch (error) {
-    // Source: `Convert` in apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go
+    // This message comes from `Convert` in apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go
     const [reason] = /conversion webhook for .*/s.exec((error as Error).message) ?? [];
     if (reason === undefined) throw error;
-    return { status: "error", details: reason.includes('Post "') ? `${reason}. ${REACHABILITY_ADVICE}` : reason };
+    const isNetworkError = reason.includes('Post "');
+    return { status: "error", details: isNetworkError ? `${reason}. ${REACHABILITY_ADVICE}` : reason };
   }
 }

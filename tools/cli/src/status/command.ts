@@ -34,11 +34,11 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { connectToPods } = await import("./pod-client.ts");
   const { compareWithFile } = await import("./compare-with-file.ts");
   const server = await selectServer(terminal, options);
-  const { config, file } = await readOwnFile(terminal, server);
+  const { config, file } = await readMatchingConfig(terminal, server);
   const rows = await withCluster(terminal, options, async (connection, showProgress) => {
     showProgress(`reading the status of ${server.namespace}/${server.name}`);
-    const ofServer = await readStatus(connection, await connectToPods(terminal, options), server);
-    return [...ofServer, ...(await compareWithFile(connection, { ...server, config, file }))];
+    const serverRows = await readStatus(connection, await connectToPods(terminal, options), server);
+    return [...serverRows, ...(await compareWithFile(connection, { ...server, config, file }))];
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({
@@ -48,14 +48,14 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   if (rows.some(({ status }) => status === "error")) throw exitWith(exitCodes.rejected);
 }
 
-/** Reads the configuration file of an installation. In an outage, the user can be in a folder without a valid file. */
-async function readOwnFile(terminal: Terminal, server: ServerSelection) {
+/** Reads the installation's configuration file. Ignores errors, because `status` must work from any directory. */
+async function readMatchingConfig(terminal: Terminal, server: ServerSelection) {
   try {
     const config = server.config ?? findConfig(terminal.cwd);
     const file = await readServerNames(terminal, config);
-    // With --name, the file in this folder can belong to another installation.
-    const isOwn = (file.deployment?.name ?? "gatewright") === server.name;
-    return { config, file: isOwn ? file : undefined };
+    // Ignore the file if --name selects a different installation.
+    const isMatch = (file.deployment?.name ?? "gatewright") === server.name;
+    return { config, file: isMatch ? file : undefined };
   } catch {
     return { config: "", file: undefined };
   }

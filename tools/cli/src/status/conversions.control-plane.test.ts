@@ -8,7 +8,7 @@ import { getOwnAddress, startReplicas } from "../../test/replicas.ts";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { StatusRow } from "./read-status.ts";
+import type { StatusRow } from "./status-row.ts";
 
 const CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 const CONVERSION = `const same = (object) => object;

@@ -8,6 +8,7 @@ import { loadKubeConfig } from "@gatewright/kubernetes/kubeconfig";
 import {
   ApiException,
   CoreV1Api,
+  type KubeConfig,
   PortForward,
   type V1Container,
   type V1ContainerStatus,
@@ -16,20 +17,25 @@ import {
 import { type ClusterOptions, toConnectOptions } from "../arguments/cluster.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
-/** Reads the Pods of a server, and connects to them. A rejected call is an Error with the API server's message. */
+type PortName = "https" | "metrics";
+
+/** A port forward failed because a connection was refused. */
+export class ConnectionRefusedError extends Error {}
+
+/** Reads the Pods of a server, and connects to them. Failed calls reject with the API server's message. */
 export interface PodClient {
   list(namespace: string, labelSelector: string): Promise<V1Pod[]>;
-  /** Returns the newest log lines of the last hour, also of the container before the last restart. */
+  /** Returns the newest log lines of the last hour, including those from before the last restart. */
   readLog(pod: V1Pod): Promise<string>;
   /** Sends a GET to a port of the Pod, as `connect` does. */
-  get(pod: V1Pod, port: "https" | "metrics", path: string): Promise<string>;
+  get(pod: V1Pod, port: PortName, path: string): Promise<string>;
   /** Returns the certificates that the Pod sends to callers of `host`, as PEM. */
   readChain(pod: V1Pod, host: string): Promise<string>;
   /** Connects to a port of the Pod's loopback address, as `kubectl port-forward` does. */
   connect(pod: V1Pod, port: number): Promise<Duplex>;
 }
 
-/** Returns the server's container, which can have any name. Others can be added to the Pod, such as a proxy. */
+/** Returns the server's container. This is a best guess, because it can have any name and the Pod can have sidecars. */
 export function findServerContainer({ metadata, spec }: V1Pod): V1Container | undefined {
   const containers = spec?.containers ?? [];
   const preferred = metadata?.annotations?.["kubectl.kubernetes.io/default-container"];
@@ -41,14 +47,14 @@ export function findServerContainer({ metadata, spec }: V1Pod): V1Container | un
   );
 }
 
-/** Returns the name or the number of the port at which the kubelet asks a server whether it is ready. */
+/** Returns the port of a container's readiness probe, if it looks like the probe of a Gatewright server. */
 function getProbedPort({ readinessProbe }: V1Container): number | string | undefined {
   const { path, scheme, port } = readinessProbe?.httpGet ?? {};
   return path === "/readyz" && scheme === "HTTPS" ? port : undefined;
 }
 
-/** Returns the number of a port of the server. A Deployment that was written by hand can have other names for ports. */
-function findPort(pod: V1Pod, name: "https" | "metrics"): number | undefined {
+/** Returns a port's number. For HTTPS, prefers the probed port, because a hand-written Deployment may rename it. */
+function findPort(pod: V1Pod, name: PortName): number | undefined {
   const container = findServerContainer(pod);
   if (container === undefined) return undefined;
   const port = (name === "https" ? getProbedPort(container) : undefined) ?? name;
@@ -56,18 +62,21 @@ function findPort(pod: V1Pod, name: "https" | "metrics"): number | undefined {
   return container.ports?.find((declared) => declared.name === port)?.containerPort;
 }
 
-export function getContainer(pod: V1Pod): Partial<V1ContainerStatus> {
+export function getContainerStatus(pod: V1Pod): Partial<V1ContainerStatus> {
   const container = findServerContainer(pod);
   return pod.status?.containerStatuses?.find(({ name }) => name === container?.name) ?? {};
 }
 
 /** Returns whether the server in a Pod has started to listen. */
 export function isStarted(pod: V1Pod): boolean {
-  return pod.status?.phase === "Running" && getContainer(pod).started !== false;
+  return pod.status?.phase === "Running" && getContainerStatus(pod).started !== false;
 }
 
 /** Maximum number of log lines that are read from a Pod. */
 const LOG_LINES = 100_000;
+
+/** How far back the logs are read. */
+export const LOG_SECONDS = 3_600;
 
 /** @param timeoutMs - time limit for the response of a Pod, in milliseconds */
 export async function connectToPods(
@@ -77,40 +86,10 @@ export async function connectToPods(
 ): Promise<PodClient> {
   const config = await loadKubeConfig(toConnectOptions(terminal, options));
   const api = config.makeApiClient(CoreV1Api);
-  const connect = async (pod: V1Pod, port: number): Promise<Duplex> => {
-    const { name, namespace } = getId(pod);
-    const [near, far] = duplexPair();
-    const errors = new PassThrough({ encoding: "utf8" });
-    errors.on("data", (text: string) => {
-      const isRefused = /refused/i.test(text);
-      const message = isRefused ? `port ${port} of the Pod refused the connection` : text.trim();
-      near.destroy(new Error(message));
-    });
-    try {
-      const forward = new PortForward(config).portForward(
-        namespace,
-        name,
-        [port],
-        far,
-        errors,
-        far,
-      ) as Promise<unknown> as Promise<WebSocket>;
-      // The connection can fail before the caller listens to its errors.
-      finished(near, () => void forward.then((socket) => socket.close()));
-      (await forward).addEventListener("close", () => far.end());
-      if (near.errored) throw near.errored;
-    } catch (error) {
-      const { message } = error as Error;
-      const isForbidden = message.endsWith("403");
-      const advice = "your user needs RBAC permission to get and create pods/portforward";
-      throw new Error(isForbidden ? advice : message, { cause: error });
-    }
-    return near;
-  };
   /** Runs `work` with a connection to a named port of a Pod, and closes the connection. */
   const withPort = async (
     pod: V1Pod,
-    port: "https" | "metrics",
+    port: PortName,
     work: (connection: Duplex) => Promise<string>,
   ): Promise<string> => {
     const number = findPort(pod, port);
@@ -118,8 +97,8 @@ export async function connectToPods(
       const advice = port === "metrics" ? ": set metrics: { port: 9090 } in the configuration" : "";
       throw new Error(`the Pod has no port ${port}${advice}`);
     }
-    const connection = await connect(pod, number);
-    // The option `timeout` of requests and sockets has no effect on such a connection.
+    const connection = await forwardPort(config, pod, number);
+    // Use a timer, because the `timeout` option of requests and sockets has no effect on a forwarded stream.
     const timer = setTimeout(() => connection.destroy(new Error("the Pod is not responding")), timeoutMs);
     try {
       return await work(connection);
@@ -130,45 +109,91 @@ export async function connectToPods(
   };
   return {
     list: async (namespace, labelSelector) =>
-      (await explain(api.listNamespacedPod({ namespace, labelSelector }))).items,
-    async readLog(pod) {
-      const container = findServerContainer(pod)?.name ?? "";
-      const limits = { container, sinceSeconds: 3_600, tailLines: LOG_LINES };
-      const { state, lastState } = getContainer(pod);
-      // While a container waits for its start, its current log is the previous one.
-      const hasPrevious = lastState?.terminated?.containerID && !state?.waiting;
-      const logs = (hasPrevious ? [true, false] : [false]).map((previous) =>
-        explain(api.readNamespacedPodLog({ ...getId(pod), ...limits, previous })),
-      );
-      return (await Promise.all(logs)).join("\n");
-    },
-    get: (pod, port, path) =>
-      withPort(pod, port, (connection) => {
-        const sent = request({
-          path: `/${path}`,
-          headers: { Host: "127.0.0.1" },
-          // The certificate is for the Service, and the kubelet does not verify it either.
-          createConnection: () =>
-            port === "https" ? connectTls({ socket: connection, rejectUnauthorized: false }) : connection,
-        }).end();
-        // The connection can also fail after the first part of the response.
-        const failed = new Promise<never>((_, reject) => sent.on("error", reject));
-        const pending = once(sent, "response") as Promise<[IncomingMessage]>;
-        return Promise.race([failed, pending.then(([response]) => text(response))]);
-      }),
-    readChain: (pod, host) =>
-      withPort(pod, "https", async (connection) => {
-        const servername = isIP(host) > 0 ? "" : host;
-        // The certificate is only read, and no data is sent.
-        const socket = connectTls({ socket: connection, servername, rejectUnauthorized: false });
-        await new Promise((done, reject) => socket.on("secureConnect", done).on("error", reject));
-        let chain = "";
-        let next = socket.getPeerX509Certificate();
-        for (; next !== undefined; next = next.issuerCertificate) chain += next.toString();
-        return chain;
-      }),
-    connect,
+      (await withReadableError(api.listNamespacedPod({ namespace, labelSelector }))).items,
+    readLog: (pod) => readLog(api, pod),
+    get: (pod, port, path) => withPort(pod, port, (connection) => sendGet(connection, port, path)),
+    readChain: (pod, host) => withPort(pod, "https", (connection) => readChain(connection, host)),
+    connect: (pod, port) => forwardPort(config, pod, port),
   };
+}
+
+async function forwardPort(config: KubeConfig, pod: V1Pod, port: number): Promise<Duplex> {
+  const { name, namespace } = getId(pod);
+  const [local, remote] = duplexPair();
+  // The kubelet reports errors as plain text, on a separate channel.
+  const errors = new PassThrough({ encoding: "utf8" });
+  errors.on("data", (message: string) => {
+    const error = /refused/i.test(message)
+      ? new ConnectionRefusedError(`port ${port} of the Pod refused the connection`)
+      : new Error(message.trim());
+    local.destroy(error);
+  });
+  try {
+    const forward: Promise<unknown> = new PortForward(config).portForward(
+      namespace,
+      name,
+      [port],
+      remote,
+      errors,
+      remote,
+    );
+    const webSocket = forward as Promise<WebSocket>;
+    // `finished` also handles errors that occur before the caller has added a listener.
+    finished(local, () => void webSocket.then((socket) => socket.close()));
+    (await webSocket).addEventListener("close", () => remote.end());
+    if (local.errored) throw local.errored;
+  } catch (error) {
+    throw toForwardError(error as Error);
+  }
+  return local;
+}
+
+function toForwardError(cause: Error): Error {
+  if (cause instanceof ConnectionRefusedError) return cause;
+  const { message } = cause;
+  // The WebSocket library reports the HTTP status only in its message.
+  if (message.endsWith("403")) {
+    return new Error("your user needs RBAC permission to get and create pods/portforward", { cause });
+  }
+  return /refused/i.test(message) ? new ConnectionRefusedError(message, { cause }) : new Error(message, { cause });
+}
+
+async function readLog(api: CoreV1Api, pod: V1Pod): Promise<string> {
+  const container = findServerContainer(pod)?.name ?? "";
+  const query = { ...getId(pod), container, sinceSeconds: LOG_SECONDS, tailLines: LOG_LINES };
+  const read = (options: { previous: boolean }) =>
+    withReadableError(api.readNamespacedPodLog({ ...query, ...options }));
+  const { state, lastState } = getContainerStatus(pod);
+  // While a container is waiting to restart, its current log is the previous one, so don't read it twice.
+  if (!lastState?.terminated?.containerID || state?.waiting) return read({ previous: false });
+  const logs = await Promise.all([read({ previous: true }), read({ previous: false })]);
+  return logs.join("\n");
+}
+
+function sendGet(connection: Duplex, port: PortName, path: string): Promise<string> {
+  const sent = request({
+    path: `/${path}`,
+    headers: { Host: "127.0.0.1" },
+    // Skip verification, as the kubelet's probes do, because the certificate is issued for the Service.
+    createConnection: () =>
+      port === "https" ? connectTls({ socket: connection, rejectUnauthorized: false }) : connection,
+  }).end();
+  // Keep listening for errors, because the connection can fail in the middle of the response.
+  const failed = new Promise<never>((_, reject) => sent.on("error", reject));
+  const pending = once(sent, "response") as Promise<[IncomingMessage]>;
+  return Promise.race([failed, pending.then(([response]) => text(response))]);
+}
+
+async function readChain(connection: Duplex, host: string): Promise<string> {
+  const servername = isIP(host) > 0 ? "" : host;
+  // Skipping verification is safe, because this only reads the certificates and sends no data.
+  const socket = connectTls({ socket: connection, servername, rejectUnauthorized: false });
+  await new Promise((resolve, reject) => socket.on("secureConnect", resolve).on("error", reject));
+  let chain = "";
+  for (let cert = socket.getPeerX509Certificate(); cert !== undefined; cert = cert.issuerCertificate) {
+    chain += cert.toString();
+  }
+  return chain;
 }
 
 function getId({ metadata }: V1Pod) {
@@ -176,7 +201,7 @@ function getId({ metadata }: V1Pod) {
 }
 
 /** Replaces the library's errors, whose messages contain all headers of the response. */
-async function explain<T>(pending: Promise<T>): Promise<T> {
+async function withReadableError<T>(pending: Promise<T>): Promise<T> {
   try {
     return await pending;
   } catch (error) {

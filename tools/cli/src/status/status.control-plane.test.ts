@@ -7,7 +7,7 @@ import { getOwnAddress, startReplicas } from "../../test/replicas.ts";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { StatusRow } from "./read-status.ts";
+import type { StatusRow } from "./status-row.ts";
 
 const core = import.meta.resolve("@gatewright/core");
 const BROKEN = `import { definePlugin } from ${JSON.stringify(core)};

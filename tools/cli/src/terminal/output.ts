@@ -13,10 +13,10 @@ const styles = {
 } as const;
 
 /** Returns a function that colours text for standard output. The text stays unchanged if colours are off. */
-export function createColors({ colours }: Terminal): (meaning: Style, text: string) => string {
+export function createColors({ colours }: Terminal): (style: Style, text: string) => string {
   if (!colours) return (_, text) => text;
-  // `terminal.colours` has decided already. By default, Node checks the standard output of the process again.
-  return (meaning, text) => styleText(styles[meaning], text, { validateStream: false });
+  // Skip Node's own check of `process.stdout`, because `terminal.colours` has already decided.
+  return (style, text) => styleText(styles[style], text, { validateStream: false });
 }
 
 /**
@@ -29,9 +29,9 @@ export function wrap(text: string, columns: number | undefined, indent: string):
 }
 
 /**
- * Replaces line breaks, and other control characters and invisible ones, with spaces, because a message can quote text
- * from users. GitHub Actions runs `::command::` at the start of a line, and `##[command]` anywhere. Azure Pipelines runs
- * `##vso[command]`.
+ * Makes untrusted text safe to print on one line. Replaces control and invisible characters with spaces, and breaks up
+ * CI logging commands: GitHub Actions runs `::command::` at the start of a line and `##[command]` anywhere, and Azure
+ * Pipelines runs `##vso[command]`.
  */
 export const oneLine = (text: string): string =>
   text
@@ -39,7 +39,7 @@ export const oneLine = (text: string): string =>
     .replace(/^(\s*:)(?=:.*::)/, "$1 ")
     .replaceAll(/##(?=\w*\[)/g, "# #");
 
-/** Returns a value as JSON with a final line break. CI systems run no command in it, as in `oneLine`. */
+/** Returns a value as JSON with a trailing newline, and escapes CI logging commands in it (see `oneLine`). */
 export const jsonText = (value: unknown): string =>
   `${JSON.stringify(value, null, 2).replaceAll(/(##\w*)\[/g, String.raw`$1\u005b`)}\n`;
 

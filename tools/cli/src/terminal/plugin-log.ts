@@ -2,53 +2,63 @@ import { format, inspect } from "node:util";
 import type { Logger } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
 import { oneLine } from "./output.ts";
+import { CLEAR_LINE } from "./progress.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Maximum number of warnings, and of errors, that are printed for each plugin. */
 const MAX_LINES = 20;
 
 /**
- * Returns a logger that prints the warnings and errors of plugins on standard error. Equal lines are printed once, because
+ * Returns a logger that prints the warnings and errors of plugins on standard error. Duplicates are printed once, because
  * a plugin whose service is down logs the same error for each object.
  */
-export function createPluginLogger(
-  terminal: Pick<Terminal, "stderr" | "isTTY">,
-  outer: Readonly<Record<string, unknown>> = {},
-  printed: Map<string, Set<string>> = new Map(),
+export function createPluginLogger(terminal: Pick<Terminal, "stderr" | "isTTY">): Logger {
+  const printed = new Map<string, Set<string>>();
+  return createLogger({}, (prefix, line) => {
+    const lines = printed.get(prefix) ?? new Set();
+    printed.set(prefix, lines);
+    if (lines.has(line) || lines.size > MAX_LINES) return;
+    lines.add(line);
+    // On a terminal, overwrite the progress line, which redraws itself.
+    const clear = terminal.isTTY.stderr ? CLEAR_LINE : "";
+    const text = lines.size > MAX_LINES ? `${prefix}: further lines omitted` : line;
+    terminal.stderr.write(`${clear}${text}\n`);
+  });
+}
+
+function createLogger(
+  bindings: Readonly<Record<string, unknown>>,
+  print: (prefix: string, line: string) => void,
 ): Logger {
   const method =
     (level: "warn" | "error"): Logger["error"] =>
-    (...line: unknown[]) => {
-      const [first, ...rest] = line;
-      const isText = typeof first === "string";
-      const inner = first instanceof Error ? { err: first } : isText ? {} : (first as object);
-      const { plugin, webhook: _webhook, uid: _uid, ...fields } = { ...inner, ...outer };
-      // Lines without a plugin are about the connection to the cluster.
+    (...args: unknown[]) => {
+      const { fields, message } = parseArguments(args);
+      const { plugin, webhook: _webhook, uid: _uid, ...details } = { ...fields, ...bindings };
+      // Skip lines without a plugin, which are about the connection to the cluster.
       if (typeof plugin !== "string") return;
-      const details = Object.entries(fields).map(([key, value]) =>
-        value instanceof Error ? describeError(value) : `${key}=${toText(value)}`,
-      );
-      const message = format(...(isText ? line : rest));
-      const text = oneLine([`${plugin} ${level}: ${message}`, ...details].join("  "));
-      const key = `${plugin} ${level}`;
-      const lines = printed.get(key) ?? new Set();
-      printed.set(key, lines);
-      if (lines.has(text) || lines.size > MAX_LINES) return;
-      lines.add(text);
-      // On a terminal, this replaces the progress, which is printed again.
-      const start = terminal.isTTY.stderr ? "\r\u001B[K" : "";
-      const shown = lines.size > MAX_LINES ? `${key}: further lines omitted` : text;
-      terminal.stderr.write(`${start}${shown}\n`);
+      const prefix = `${plugin} ${level}`;
+      const parts = [`${prefix}: ${message}`, ...Object.entries(details).map(formatField)];
+      print(prefix, oneLine(parts.join("  ")));
     };
   return {
     debug() {},
     info() {},
     warn: method("warn"),
     error: method("error"),
-    child: (fields) => createPluginLogger(terminal, { ...outer, ...fields }, printed),
+    child: (fields) => createLogger({ ...bindings, ...fields }, print),
     isLevelEnabled: (level) => level === "warn" || level === "error",
   };
 }
 
-const toText = (value: unknown): string =>
-  typeof value === "string" ? value : inspect(value, { breakLength: Infinity });
+/** Parses pino-style arguments: optional fields or an error, followed by a format string and its values. */
+function parseArguments(args: readonly unknown[]): { fields: object; message: string } {
+  const [first, ...rest] = args;
+  if (typeof first === "string") return { fields: {}, message: format(...args) };
+  return { fields: first instanceof Error ? { err: first } : (first as object), message: format(...rest) };
+}
+
+function formatField([key, value]: [string, unknown]): string {
+  if (value instanceof Error) return describeError(value);
+  return `${key}=${typeof value === "string" ? value : inspect(value, { breakLength: Infinity })}`;
+}

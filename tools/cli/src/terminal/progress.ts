@@ -1,5 +1,8 @@
 import type { Terminal } from "./terminal.ts";
 
+/** Moves the cursor to the start of the line, and erases the line. */
+export const CLEAR_LINE = "\r\u001B[K";
+
 const DELAY_MILLISECONDS = 1000;
 const REDRAW_MILLISECONDS = 250;
 
@@ -21,23 +24,23 @@ export async function withProgress<T>(
   work: (setStep: Print) => Promise<T>,
   delayMilliseconds = DELAY_MILLISECONDS,
 ): Promise<T> {
-  const began = Date.now();
+  const startedAt = Date.now();
   let currentStep = step;
   let lastText: string | undefined;
   const show = (): void => {
     if (isTTY.stderr) {
       // `\r` moves to the start of the line. `\u001B[K` erases the rest of a longer old text.
-      stderr.write(`\r${currentStep} … ${Math.floor((Date.now() - began) / 1000)} s\u001B[K`);
+      stderr.write(`\r${currentStep} … ${Math.floor((Date.now() - startedAt) / 1000)} s\u001B[K`);
     } else if (lastText !== currentStep) {
       // Without a terminal, each step gets its own line.
       stderr.write(`${currentStep} …\n`);
     }
     lastText = currentStep;
   };
-  let redraw: NodeJS.Timeout | undefined;
-  const first = setTimeout(() => {
+  let redrawTimer: NodeJS.Timeout | undefined;
+  const startTimer = setTimeout(() => {
     show();
-    if (isTTY.stderr) redraw = setInterval(show, REDRAW_MILLISECONDS);
+    if (isTTY.stderr) redrawTimer = setInterval(show, REDRAW_MILLISECONDS);
   }, delayMilliseconds);
   try {
     return await work((nextStep) => {
@@ -45,8 +48,8 @@ export async function withProgress<T>(
       if (lastText !== undefined) show();
     });
   } finally {
-    clearTimeout(first);
-    clearInterval(redraw);
-    if (isTTY.stderr && lastText !== undefined) stderr.write("\r\u001B[K");
+    clearTimeout(startTimer);
+    clearInterval(redrawTimer);
+    if (isTTY.stderr && lastText !== undefined) stderr.write(CLEAR_LINE);
   }
 }

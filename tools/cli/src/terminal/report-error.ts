@@ -5,12 +5,12 @@ import { oneLine } from "./output.ts";
 import type { Terminal } from "./terminal.ts";
 
 export function reportError(error: unknown, { stderr }: Terminal): ExitCode {
-  // Commander has already printed its message. Its help also ends with an error, which has exit code 0.
+  // Commander has already printed its message. It also throws after `--help`, with exit code 0.
   if (error instanceof CommanderError) {
     return error.exitCode === 0 ? exitCodes.done : exitCodes.wrongUsage;
   }
   const text = formatError(error);
-  // A message can quote a file of a pull request.
+  // Sanitize each line, because a message can quote an untrusted file, such as one from a pull request.
   if (text !== "") stderr.write(`${text.split("\n").map(oneLine).join("\n")}\n`);
   return getExitCode(error);
 }

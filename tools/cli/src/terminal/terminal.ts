@@ -50,14 +50,14 @@ export function processTerminal(): Terminal {
 }
 
 /**
- * Returns the only way to write to standard output from now on. Other text, such as that of a `console.log` in a
- * configuration or a plugin, goes to standard error, so that it does not become part of a command's result.
+ * Redirects `process.stdout` to standard error, and returns a sink for the real standard output. This keeps a
+ * `console.log` in a configuration or a plugin out of the command's result.
  */
 export function reserveStdout(): TextSink {
   const { stdout, stderr } = process;
   const write = stdout.write.bind(stdout);
   stdout.write = stderr.write.bind(stderr);
-  // A stream that is piped to standard output waits for this event.
+  // Forward `drain`, or a stream that is piped to standard output would stall.
   stderr.on("drain", () => stdout.emit("drain"));
   return { write };
 }

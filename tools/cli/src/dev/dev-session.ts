@@ -1,0 +1,284 @@
+import { randomBytes } from "node:crypto";
+import { relative, resolve } from "node:path";
+import type { AdmissionRequest, WebhookEndpoint } from "@gatewright/core";
+import { createLogger } from "@gatewright/core/diagnostics";
+import { type Inspector, type RecordedReview, ReviewStore, startInspector } from "@gatewright/inspector";
+import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
+import {
+  checkCustomResources,
+  findReachabilityError,
+  reachabilityEndpoint,
+  readConfigurations,
+  removeConfigurations,
+  writeConfigurations,
+} from "@gatewright/kubernetes/registration";
+import type { ServerIdentity } from "../arguments/cluster.ts";
+import { CommandError, exitCodes } from "../terminal/errors.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { createConversionRegistration } from "./register-conversions.ts";
+import { checkTypes } from "./check-types.ts";
+import { explainMatch } from "../inspect/explain-match.ts";
+import { formatReview } from "./format-review.ts";
+import { type Forwarder, forwardRequests } from "./forward-requests.ts";
+import { findMissingReads, formatMissingReads, type PluginRead } from "./missing-resources.ts";
+import { type DevCluster, type DevOptions, openExistingCluster, startLocalCluster } from "./open-cluster.ts";
+import { PluginRunner } from "./plugin-runner.ts";
+import type { ReadyMessage } from "./worker-messages.ts";
+
+const REPLAY_TIMEOUT_MS = 35_000;
+const DEFAULT_DEBUG_PORT = 9229;
+/** The longest webhook timeout that Kubernetes allows. */
+const MAX_TIMEOUT_SECONDS = 30;
+
+/** One run of `gatewright dev`. Connects the cluster, the plugins, the inspector and the terminal. */
+export class DevSession {
+  readonly #terminal: Terminal;
+  readonly #options: DevOptions;
+  readonly #folder: string;
+  readonly #secretPath = `/${randomBytes(16).toString("hex")}`;
+  readonly #store = new ReviewStore();
+  /** The inspector's pending replays, by review id. */
+  readonly #replays = new Map<string, PromiseWithResolvers<RecordedReview>>();
+  readonly #cleanups: (() => unknown)[] = [];
+  readonly #state: { plugins: readonly string[]; loadError?: string; loading?: string } = { plugins: [] };
+  #registered: WebhookConfiguration[] = [];
+  #reads: readonly PluginRead[] = [];
+  #typeCheck = new AbortController();
+
+  // Set by `start()`.
+  #inspector!: Inspector;
+  #cluster!: DevCluster;
+  #conversions!: ReturnType<typeof createConversionRegistration>;
+  #runner!: PluginRunner;
+  #forwarder!: Forwarder;
+
+  /** @param folder - directory for state that survives a restart */
+  constructor(terminal: Terminal, options: DevOptions, folder: string) {
+    this.#terminal = terminal;
+    this.#options = options;
+    this.#folder = folder;
+  }
+
+  /** Starts everything, and returns the banner that tells the user how to connect. */
+  async start(): Promise<string> {
+    // Start the inspector first, because a port conflict reveals that another `gatewright dev` is running.
+    this.#inspector = await this.#startInspector();
+    this.#cleanups.push(() => this.#inspector.close());
+
+    const { kubeconfig, context } = this.#options;
+    const openCluster = (kubeconfig ?? context) === undefined ? startLocalCluster : openExistingCluster;
+    this.#cluster = await openCluster(this.#terminal, this.#folder, this.#options);
+    this.#cleanups.push(() => this.#cluster.close());
+    // This must run after the runner has closed, or a reload could register the webhooks again.
+    this.#cleanups.push(() => unregister(this.#cluster));
+    this.#conversions = createConversionRegistration(this.#cluster, this.#print);
+    this.#cleanups.push(() => this.#conversions.close());
+
+    this.#runner = this.#createRunner();
+    this.#cleanups.push(() => this.#runner.close());
+    this.#forwarder = await this.#startForwarder();
+    this.#cleanups.push(() => this.#forwarder.close());
+
+    // Remove any webhooks that a killed process left behind, because their address no longer responds.
+    await unregister(this.#cluster);
+    await this.#runner.load();
+    if (this.#registered.length > 0) await assertReachable(this.#cluster, this.#forwarder);
+    await this.#cluster.createSamples?.();
+    await this.#printMissingReads();
+
+    const { description, exportCommand } = this.#cluster;
+    const kubectl = exportCommand ? `\nIn another terminal:  ${exportCommand}` : "";
+    return `${description}${kubectl}\nInspector: ${this.#inspector.url}\n`;
+  }
+
+  /** Closes whatever has started so far, in reverse order. Prints errors instead of throwing them. */
+  async close(): Promise<void> {
+    for (const cleanup of this.#cleanups.toReversed()) {
+      try {
+        await cleanup();
+      } catch (error) {
+        this.#terminal.stderr.write(`${(error as Error).message}\n`);
+      }
+    }
+    this.#typeCheck.abort();
+  }
+
+  #startInspector(): Promise<Inspector> {
+    const { port } = this.#options;
+    return startInspector({
+      store: this.#store,
+      port,
+      token: randomBytes(16).toString("hex"),
+      getState: () => this.#state,
+      explain: (request) => explainMatch(this.#cluster.connection, this.#registered, request),
+      replay: (path, request) => this.#replay(path, request),
+    }).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== "EADDRINUSE") throw error;
+      const message = `port ${port} is in use, perhaps by another gatewright dev: choose one with --port, or npm run dev -- --port 8401`;
+      throw new CommandError(message, exitCodes.rejected);
+    });
+  }
+
+  #createRunner(): PluginRunner {
+    const { config, skip, inspect } = this.#options;
+    const { cwd, env } = this.#terminal;
+    const cluster = this.#cluster;
+    return new PluginRunner({
+      config: resolve(cwd, config),
+      skip,
+      reconciles: cluster.isLocal,
+      secretPath: this.#secretPath,
+      debugPort: inspect === true ? DEFAULT_DEBUG_PORT : inspect,
+      // Set KUBECONFIG for plugins that create their own client.
+      env: { ...env, KUBECONFIG: cluster.options.kubeconfig ?? env["KUBECONFIG"] },
+      prepare: async ({ server, reads }) => ({
+        cluster: { ...(await cluster.prepare(server)), url: cluster.connection.url },
+        missing: await findMissingReads(cluster.connection, reads),
+      }),
+      rejected: (id, message) => this.#replays.get(id)?.reject(new Error(message)),
+      review: (review) => this.#onReview(review),
+      loading: (plugin, saved) => this.#onLoading(plugin, saved),
+      loaded: (ready, saved) => this.#onLoaded(ready, saved),
+      crashed: (reason) => this.#onCrashed(reason),
+      failed: (message) => this.#onFailed(message),
+    });
+  }
+
+  #startForwarder(): Promise<Forwarder> {
+    const options = {
+      host: this.#cluster.isLocal ? "127.0.0.1" : "0.0.0.0",
+      hosts: [...new Set(["localhost", "127.0.0.1", this.#cluster.host])],
+      secretPath: this.#secretPath,
+    };
+    return forwardRequests(this.#folder, options, (path) => this.#runner.getPort(path));
+  }
+
+  #replay(path: string, request: AdmissionRequest): Promise<RecordedReview> {
+    const id = `${path}/${request.uid}`;
+    const replay = Promise.withResolvers<RecordedReview>();
+    this.#runner.review({ path, request });
+    this.#replays.set(id, replay);
+    const timer = setTimeout(replay.reject, REPLAY_TIMEOUT_MS, new Error("the plugins did not respond"));
+    return replay.promise.finally(() => {
+      clearTimeout(timer);
+      this.#replays.delete(id);
+    });
+  }
+
+  #onReview(review: RecordedReview): void {
+    const replay = this.#replays.get(review.id);
+    if (replay !== undefined) return replay.resolve(review);
+    this.#store.add(review);
+    this.#terminal.stdout.write(formatReview(review, this.#terminal.colours));
+  }
+
+  #onLoading(plugin: string, saved: string | undefined): void {
+    this.#state.loading = plugin;
+    this.#inspector.stateChanged();
+    this.#printLoadStatus(`still loading ${plugin}; this can take a while on a busy machine`, saved);
+  }
+
+  async #onLoaded(ready: ReadyMessage, saved: string | undefined): Promise<void> {
+    await this.#register(ready);
+    const plugins = [...new Set(ready.endpoints.flatMap((endpoint) => endpoint.plugins))];
+    this.#state.plugins = plugins;
+    delete this.#state.loadError;
+    delete this.#state.loading;
+    this.#inspector.stateChanged();
+    this.#restartTypeCheck();
+    this.#printLoadStatus(`${plugins.length} ${plugins.length === 1 ? "plugin runs" : "plugins run"}`, saved);
+
+    this.#reads = ready.requirements.reads;
+    // At startup, `start()` prints these later, because `--sample` may still install the CRDs.
+    if (saved !== undefined) await this.#printMissingReads();
+    const optional = this.#reads.filter((read) => read.optional).map(({ resource }) => resource);
+    await checkCustomResources(ready.endpoints, this.#cluster.connection, createLogger("warn"), optional);
+  }
+
+  #onCrashed(reason: string): void {
+    const message = `the plugin process exited (${reason}); restarting it`;
+    this.#state.loadError = message;
+    this.#inspector.stateChanged();
+    this.#print(`✕ ${message}`);
+    for (const replay of this.#replays.values()) replay.reject(new Error(message));
+  }
+
+  #onFailed(message: string): void {
+    this.#state.loadError = message;
+    delete this.#state.loading;
+    this.#inspector.stateChanged();
+    const note = this.#state.plugins.length > 0 ? "; the previous version is still active" : "";
+    // Don't name the saved file, because the error can be in a different one.
+    this.#print(`✕ the plugins failed to load${note}\n${message}`);
+  }
+
+  async #register({ endpoints, conversions, requirements }: ReadyMessage): Promise<void> {
+    const { port, ca } = this.#forwarder;
+    const url = `https://${this.#cluster.host}:${port}${this.#secretPath}`;
+    await this.#conversions.update(conversions, url, ca);
+    // With a debugger, make the API server wait at a breakpoint for as long as it can.
+    const webhooks =
+      this.#options.inspect === undefined
+        ? endpoints
+        : endpoints.map((endpoint) => ({ ...endpoint, timeoutSeconds: MAX_TIMEOUT_SECONDS }));
+    this.#registered = await register(this.#cluster, requirements.server, url, ca, webhooks);
+  }
+
+  #restartTypeCheck(): void {
+    this.#typeCheck.abort();
+    this.#typeCheck = new AbortController();
+    void checkTypes(this.#terminal.cwd, this.#typeCheck.signal).then((errors) => errors.forEach(this.#print));
+  }
+
+  async #printMissingReads(): Promise<void> {
+    const missing = await findMissingReads(this.#cluster.connection, this.#reads);
+    formatMissingReads(missing).forEach(this.#print);
+  }
+
+  #printLoadStatus(status: string, saved: string | undefined): void {
+    this.#print(saved === undefined ? status : `↻ ${relative(this.#terminal.cwd, saved)} saved: ${status}`);
+  }
+
+  readonly #print = (line: string): void => {
+    this.#terminal.stdout.write(`${line}\n`);
+  };
+}
+
+async function unregister({ connection, name, isLocal }: DevCluster): Promise<void> {
+  await removeConfigurations(connection, name, isLocal ? undefined : `${name}/${name}`);
+}
+
+async function register(
+  { connection, name, isLocal, restrict }: DevCluster,
+  server: ServerIdentity,
+  url: string,
+  ca: string,
+  endpoints: readonly WebhookEndpoint[],
+): Promise<WebhookConfiguration[]> {
+  const desired = webhookConfigurations([...restrict(endpoints), reachabilityEndpoint(name)], {
+    name,
+    // In a shared cluster, the configurations must not claim to belong to the real installation.
+    deployment: isLocal ? server.name : name,
+    namespace: isLocal ? server.namespace : name,
+    caBundle: ca,
+    clientConfig: { url },
+  });
+  const live = await readConfigurations(connection, name);
+  await writeConfigurations(connection, desired, live);
+  return desired;
+}
+
+/** @throws CommandError with advice if the API server cannot call this machine */
+async function assertReachable({ connection, name, host }: DevCluster, { port }: Forwarder): Promise<void> {
+  const webhook = [{ name: "reachable.gatewright.dev" }];
+  const reason = await findReachabilityError(connection, { name, namespace: "kube-system" }, webhook);
+  if (reason === undefined) return;
+  const advice = [
+    `the API server cannot call https://${host}:${port}: ${reason}`,
+    "Use --host to set an address at which the API server can reach this machine:",
+    "  kind, k3d     the gateway of the Docker network: docker network inspect kind",
+    "  minikube      host.minikube.internal, as in: minikube ssh 'getent hosts host.minikube.internal'",
+    "  a remote one  an address in its network, or run gatewright dev without --context",
+  ];
+  throw new CommandError(advice.join("\n"), exitCodes.rejected);
+}

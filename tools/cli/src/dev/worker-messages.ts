@@ -1,0 +1,57 @@
+/** The IPC messages between `PluginRunner` and its worker processes. */
+import type { AdmissionRequest, ConversionEndpoint, WebhookEndpoint } from "@gatewright/core";
+import type { RecordedReview } from "@gatewright/inspector";
+import type { ClusterOptions, ServerIdentity } from "../arguments/cluster.ts";
+import type { PluginRead } from "./missing-resources.ts";
+
+/** What the plugins of a configuration file need from the cluster. */
+export interface Requirements {
+  readonly server: ServerIdentity;
+  readonly reads: readonly PluginRead[];
+}
+
+export interface PreparedCluster {
+  /** The cluster of `gatewright dev`. Plugins use it instead of the cluster in the configuration file. */
+  readonly cluster: ClusterOptions & { readonly url: string };
+  /** The reads whose resource isn't installed. */
+  readonly missing: readonly PluginRead[];
+}
+
+export type ToWorker =
+  | {
+      readonly type: "load";
+      readonly config: string;
+      /** Plugins to leave out. */
+      readonly skip?: readonly string[] | undefined;
+      /** Whether plugins with `reconcile` may change the cluster. */
+      readonly reconciles: boolean;
+      /** First part of all URL paths. Without it, other users of this machine could send reviews. */
+      readonly secretPath: string;
+    }
+  /** The response to `prepare`. */
+  | ({ readonly type: "prepared" } & PreparedCluster)
+  /** Opens the port for a debugger. */
+  | { readonly type: "debug"; readonly port: number }
+  | { readonly type: "review"; readonly path: string; readonly request: AdmissionRequest }
+  | { readonly type: "close" };
+
+export type LoadMessage = Extract<ToWorker, { type: "load" }>;
+
+export type FromWorker =
+  | { readonly type: "file"; readonly path: string }
+  | { readonly type: "prepare"; readonly requirements: Requirements }
+  | {
+      readonly type: "ready";
+      readonly requirements: Requirements;
+      readonly port: number;
+      readonly endpoints: readonly WebhookEndpoint[];
+      readonly conversions: readonly ConversionEndpoint[];
+    }
+  | { readonly type: "failed"; readonly message: string }
+  /** Names the plugin whose code is running during startup. `plugin` is undefined once that code has finished. */
+  | { readonly type: "loading"; readonly plugin: string | undefined }
+  | { readonly type: "review"; readonly review: RecordedReview }
+  /** A request that the inspector replayed couldn't be reviewed. */
+  | { readonly type: "rejected"; readonly id: string; readonly message: string };
+
+export type ReadyMessage = Extract<FromWorker, { type: "ready" }>;

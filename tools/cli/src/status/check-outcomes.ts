@@ -1,0 +1,43 @@
+import type { V1Pod } from "@kubernetes/client-node";
+import { getContainerStatus, LOG_SECONDS } from "./pod-client.ts";
+import { listOutcomes } from "./server-log.ts";
+import type { StatusRow } from "./status-row.ts";
+
+/** Returns a row for each plugin that has denials or errors in the combined log of the Pods. */
+export function checkOutcomes(log: string, pods: readonly V1Pod[]): StatusRow[] {
+  const subject = "last hour";
+  const counts = countByPlugin(log);
+  const note = describeLogGap(pods);
+  if (counts.size === 0) return [{ subject, status: "ok", details: `no denials and no errors${note}` }];
+  return [...counts].map(([plugin, { denials, errors }]) => ({
+    subject,
+    status: errors > 0 ? "error" : "ok",
+    details: `${plugin}: ${denials} denials, ${errors} errors${note}`,
+  }));
+}
+
+/** Counts requests, so several denials of one request by the same plugin count once. */
+function countByPlugin(log: string) {
+  const counts = new Map<string, { denials: number; errors: number }>();
+  for (const outcome of listOutcomes(log)) {
+    for (const kind of ["denials", "errors"] as const) {
+      for (const plugin of new Set(outcome[kind]?.map((entry) => entry.plugin))) {
+        const count = counts.get(plugin) ?? { denials: 0, errors: 0 };
+        count[kind]++;
+        counts.set(plugin, count);
+      }
+    }
+  }
+  return counts;
+}
+
+/** Returns a note if a Pod's log doesn't cover the whole hour, because the Pod is new or has restarted repeatedly. */
+function describeLogGap(pods: readonly V1Pod[]): string {
+  const starts = pods
+    .map(getContainerStatus)
+    .map(({ state, lastState }) => Number(lastState?.terminated?.startedAt ?? state?.running?.startedAt ?? 0));
+  const since = Math.max(...starts);
+  if (Date.now() - since > LOG_SECONDS * 1_000) return "";
+  const hourAndMinute = new Date(since).toISOString().slice(11, 16);
+  return `; the logs are complete only since ${hourAndMinute} UTC`;
+}

@@ -1,0 +1,51 @@
+import { createRolloutCheck } from "@gatewright/kubernetes/registration";
+import type { V1Pod } from "@kubernetes/client-node";
+import { findServerContainer, getContainerStatus, isStarted, type PodClient } from "./pod-client.ts";
+import type { Deployment } from "./read-installation.ts";
+import { findLastError } from "./server-log.ts";
+import type { StatusRow } from "./status-row.ts";
+
+export function checkReplicas(
+  deployment: Deployment,
+  { name, namespace }: { readonly name: string; readonly namespace: string },
+): StatusRow {
+  const settings = { deployment: name, namespace, isDeploymentOptional: false, settleMs: 0 };
+  const rollout = createRolloutCheck(settings)(deployment);
+  const { availableReplicas = 0 } = deployment.status ?? {};
+  const subject = "replicas";
+  if (rollout.state === "complete") {
+    return { subject, status: "ok", details: `${availableReplicas} replicas are available` };
+  }
+  return { subject, status: availableReplicas > 0 ? "warning" : "error", details: rollout.reason };
+}
+
+/** Returns a row for a Pod that is not ready or was restarted. */
+export async function checkPod(pod: V1Pod, podClient: PodClient): Promise<StatusRow[]> {
+  const subject = `pod ${pod.metadata?.name}`;
+  const { conditions = [] } = pod.status ?? {};
+  const isReady = conditions.some((condition) => condition.type === "Ready" && condition.status === "True");
+  const { restartCount = 0, state } = getContainerStatus(pod);
+  const restarts = restartCount === 0 ? [] : [`${restartCount} restarts${describeLastExit(pod)}`];
+  if (isReady) return restarts.map((details) => ({ subject, status: "warning", details }));
+  const waiting = state?.waiting ?? conditions.find((condition) => condition.status === "False");
+  const reason = isStarted(pod)
+    ? await podClient.get(pod, "https", "readyz").catch((error: Error) => error.message)
+    : [waiting?.reason, waiting?.message].filter(Boolean).join(": ");
+  // An "ok" from /readyz also counts as starting, because the kubelet's next probe will make the Pod ready.
+  const isStarting = /^(?:ok$|ContainerCreating|PodInitializing|ContainersNotReady)/.test(reason);
+  const details = [isStarting ? "starting" : reason || "waiting for a node", ...restarts].join("; ");
+  return [{ subject, status: isStarting && restartCount === 0 ? "warning" : "error", details }];
+}
+
+/** Returns why the container last exited, as a suffix for the restart count. */
+function describeLastExit(pod: V1Pod): string {
+  const terminated = getContainerStatus(pod).lastState?.terminated;
+  if (terminated === undefined) return "";
+  const { reason, exitCode, message = "" } = terminated;
+  const limit = findServerContainer(pod)?.resources?.limits?.["memory"] ?? "its node";
+  const why =
+    reason === "OOMKilled"
+      ? `the container reached the memory limit of ${limit}; raise deployment.resources`
+      : findLastError(message);
+  return `, the last one after ${reason} (exit code ${exitCode})${why ? `: ${why}` : ""}`;
+}

@@ -1,0 +1,54 @@
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
+import { getReachabilityError, isUnregistered, REACHABILITY_ADVICE } from "@gatewright/kubernetes/registration";
+import { listConfigurations } from "./read-installation.ts";
+import { isFailure, type RegistrationState } from "./server-log.ts";
+import type { StatusRow } from "./status-row.ts";
+
+/** Checks that the API server can call the webhooks. Returns undefined if the server has yet to register them. */
+export async function checkRegistration(
+  connection: ClusterConnection,
+  deployment: KubernetesObject,
+  installation: string,
+): Promise<StatusRow | undefined> {
+  const subject = "registration";
+  const found = await listConfigurations(connection, installation);
+  const [first] = found;
+  if (first === undefined) {
+    if (!isUnregistered(deployment)) return undefined;
+    const details = "gatewright unregister was run: to register the webhooks, run gatewright register";
+    return { subject, status: "error", details };
+  }
+  const webhooks = found.flatMap((configuration) => configuration.webhooks);
+  const namespace = deployment.metadata?.namespace ?? "";
+  const registered = { name: first.metadata.name, namespace };
+  const reason = await getReachabilityError(connection, registered, webhooks);
+  if (reason === undefined) {
+    return { subject, status: "ok", details: "the API server can call the registered webhooks" };
+  }
+  const details = `${reason}. ${REACHABILITY_ADVICE}. To allow requests without review in the meantime, run gatewright unregister`;
+  return { subject, status: "error", details };
+}
+
+/**
+ * Adds the errors that the replicas logged to the result of `checkRegistration`. They matter even if the webhooks are
+ * reachable, because an older version may have registered them.
+ */
+export function addLoggedErrors(row: StatusRow | undefined, states: readonly RegistrationState[]): StatusRow[] {
+  const errors = new Set(states.filter(isFailure).map(formatState));
+  const errorRows = [...errors].map(toErrorRow);
+  if (row !== undefined) return [row, ...errorRows];
+  if (errorRows.length > 0) return errorRows;
+  const [waiting] = states
+    .filter(({ reason }) => reason !== undefined)
+    .toSorted((a, b) => b.time.localeCompare(a.time));
+  if (waiting !== undefined) return [toErrorRow(formatState(waiting))];
+  return [toErrorRow("the webhooks are not registered yet: the server registers them when all replicas are ready")];
+}
+
+function formatState({ msg, reason, advice }: RegistrationState): string {
+  return [msg, reason, advice].filter(Boolean).join(": ");
+}
+
+function toErrorRow(details: string): StatusRow {
+  return { subject: "registration", status: "error", details };
+}

@@ -1,0 +1,66 @@
+/** Parses the log of a deployed server. Everything that `gatewright status` assumes about its format is here. */
+import type { V1Pod } from "@kubernetes/client-node";
+import { getContainerStatus } from "./pod-client.ts";
+
+// The server's log lines have no event code, so these patterns must stay in sync with the messages in
+// packages/kubernetes/src/registration and packages/core/src/http/metrics-and-log.ts.
+const REGISTRATION_LINES =
+  /^\{.*"part":"registration".*"msg":"(?:(?:cannot register|waiting to register|registered) the webhooks|the registration has recovered).*\}$/gm;
+const CONVERSION_LINES = /^\{.*"part":"registration".*"crd":.*"reason":.*\}$/gm;
+const OUTCOME_LINES = /^.*"msg":"(?:denied|plugin error)"\}$/gm;
+
+/** Matches either end of a JSON line, because a termination message can truncate its first and last line. */
+const JSON_FRAGMENT = /^\{"|\}$/;
+/** Matches a complete line with pino's level `error` (50) or `fatal` (60). */
+const JSON_ERROR = /^\{.*"level":[56]0.*"\}$/;
+const STACK_TRACE_LINE = /^(?:\s|-|\d+: 0x)/;
+
+/** A log line about the registration of admission webhooks or, with `crd`, of a conversion webhook. */
+export interface RegistrationState {
+  readonly time: string;
+  readonly msg: string;
+  readonly reason?: string;
+  readonly advice?: string;
+  readonly crd?: string;
+}
+
+interface LoggedOutcome {
+  readonly denials?: readonly { readonly plugin: string }[];
+  readonly errors?: readonly { readonly plugin: string }[];
+}
+
+export const isFailure = ({ msg }: RegistrationState): boolean => msg.startsWith("cannot register");
+export const isWaiting = ({ msg }: RegistrationState): boolean => msg.startsWith("waiting");
+
+/** Returns the latest registration state that a Pod has logged since its container last started. */
+export function findRegistrationState(pod: V1Pod, log: string): RegistrationState | undefined {
+  const line = log.match(REGISTRATION_LINES)?.at(-1);
+  if (line === undefined) return undefined;
+  const state = JSON.parse(line) as RegistrationState;
+  const startedAt = Number(getContainerStatus(pod).state?.running?.startedAt ?? 0);
+  return Date.parse(state.time) >= startedAt ? state : undefined;
+}
+
+/** Returns the logged problems with conversion webhooks, oldest first. */
+export function listConversionStates(log: string): RegistrationState[] {
+  return (log.match(CONVERSION_LINES) ?? [])
+    .map((line) => JSON.parse(line) as RegistrationState)
+    .toSorted((a, b) => a.time.localeCompare(b.time));
+}
+
+/** Returns the reviews that ended in a denial or an error. */
+export function listOutcomes(log: string): LoggedOutcome[] {
+  return (log.match(OUTCOME_LINES) ?? []).map((line) => JSON.parse(line) as LoggedOutcome);
+}
+
+/** Returns the last error in a container's termination message, without its stack trace. */
+export function findLastError(terminationMessage: string): string | undefined {
+  return terminationMessage.split("\n").map(parseError).findLast(Boolean);
+}
+
+function parseError(line: string): string | undefined {
+  if (!JSON_FRAGMENT.test(line)) return STACK_TRACE_LINE.test(line) ? undefined : line;
+  if (!JSON_ERROR.test(line)) return undefined;
+  const { msg, cause = "" } = JSON.parse(line) as Record<string, string>;
+  return [msg, cause.split("\n")[0]].filter(Boolean).join(": ");
+}
