@@ -43,7 +43,7 @@ export function useChartRenderer(): ChartRenderer {
   const renderer: ChartRenderer = {
     async helm(...args) {
       const env = { HOME: inFolder("home") };
-      const { stdout } = await promisify(execFile)(binary, args, { env, maxBuffer: 1 << 24 });
+      const { stdout } = await promisify(execFile)(binary, args, { env, maxBuffer: 16 * 1024 * 1024 });
       return stdout;
     },
     write(installation) {

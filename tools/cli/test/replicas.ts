@@ -1,9 +1,10 @@
-// Runs replicas of a server as local processes, which a real API server takes for Pods of a Deployment.
+// Runs replicas of a server as local processes, which a real API server sees as the Pods of a Deployment.
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import { type AddressInfo, connect } from "node:net";
 import { networkInterfaces } from "node:os";
+import type { CertificateData } from "@gatewright/core/tls";
 import { type ControlPlane, freePorts } from "@gatewright/testing/control-plane";
 import { WebSocketServer } from "ws";
 import { parse } from "yaml";
@@ -14,6 +15,11 @@ import type { useConfigurations } from "./configuration-folder.ts";
 const LABELS = { app: "gatewright" };
 const NODE = "worker-1";
 const NAMESPACE = "gatewright-system";
+const CONTAINER = { name: "gatewright", image: "x" };
+const DEPLOYMENTS = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`;
+const ROLLOUT_STATUS = { observedGeneration: 1, replicas: 2, updatedReplicas: 2 };
+
+type Folder = ReturnType<typeof useConfigurations>;
 
 interface NamedObject {
   metadata: { name: string; [field: string]: unknown };
@@ -23,11 +29,13 @@ interface NamedObject {
 /** A replica of the server, and the Pod that the API server knows. */
 export interface Replica {
   readonly pod: string;
+  readonly inspectorPort: number;
+  getLog(): string;
   /** Kills the process. The Pod does not change. */
   kill(): Promise<void>;
 }
 
-/** Returns an address of this machine. The API server refuses to connect to Pods with the address 127.0.0.1. */
+/** Returns a non-loopback address of this machine, because the API server won't connect to Pods at 127.0.0.1. */
 export function getOwnAddress(): string | undefined {
   const all = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
   return all.find(({ family, internal }) => family === "IPv4" && !internal)?.address;
@@ -37,8 +45,8 @@ export function getOwnAddress(): string | undefined {
  * Lets a kubelet forward ports with the protocol `v4.channel.k8s.io`. The first byte of a message is its channel: 0 for
  * data, 1 for errors. The first message of both channels is the port.
  *
- * @param getPort - returns the port of this machine for port 8400 of a Pod, because all Pods share its loopback address.
- *   The other ports differ between the Pods.
+ * @param getPort - returns the local port that stands in for a Pod's inspector port, 8400. The replicas share one
+ *   loopback address, so they can't all listen on it.
  */
 function forwardPorts(kubelet: ReturnType<typeof createServer>, getPort: (pod: string) => number | undefined): void {
   const sockets = new WebSocketServer({
@@ -49,11 +57,12 @@ function forwardPorts(kubelet: ReturnType<typeof createServer>, getPort: (pod: s
     const { pathname, searchParams } = new URL(request.url ?? "", "https://kubelet");
     const [, command, , pod = ""] = pathname.split("/");
     if (command !== "portForward") return void socket.destroy();
-    const asked = Number(searchParams.get("port"));
+    const requested = Number(searchParams.get("port"));
     sockets.handleUpgrade(request, socket, head, (client) => {
       const write = (channel: number, data: Buffer) => client.send(Buffer.concat([Buffer.of(channel), data]));
-      for (const channel of [0, 1]) write(channel, Buffer.of(asked & 255, asked >> 8));
-      const target = asked === 8400 ? connect(getPort(pod) ?? 1, "127.0.0.1") : connect(asked, getOwnAddress() ?? "");
+      for (const channel of [0, 1]) write(channel, Buffer.of(requested & 255, requested >> 8));
+      const target =
+        requested === 8400 ? connect(getPort(pod) ?? 1, "127.0.0.1") : connect(requested, getOwnAddress() ?? "");
       target.on("data", (data) => write(0, data));
       target.on("error", ({ message }) => write(1, Buffer.from(message)));
       target.on("close", () => client.close());
@@ -67,34 +76,52 @@ function forwardPorts(kubelet: ReturnType<typeof createServer>, getPort: (pod: s
  * Starts two replicas, and creates their Deployment, their Pods and a Node. The Node's kubelet has only logs and
  * forwarded ports.
  */
-export async function startReplicas(
-  plane: ControlPlane,
-  folder: ReturnType<typeof useConfigurations>,
-  webhooks: string,
-) {
-  const address = getOwnAddress() ?? "";
-  const files = await createFiles(address);
+export async function startReplicas(plane: ControlPlane, folder: Folder, webhooks: string) {
+  const files = await createFiles(getOwnAddress() ?? "");
   for (const [name, text] of Object.entries(files)) await folder.write(name, text);
-  // A server outside of a Pod has the namespace of its context.
+  await writeKubeconfig(plane, folder);
+  const replicas: Replica[] = [];
+  const kubelet = await startNode(plane, files, (name) => replicas.find(({ pod }) => pod === name));
+  await createDeployment(plane);
+  for (const pod of ["gatewright-0", "gatewright-1"]) replicas.push(await startReplica(plane, folder, pod, webhooks));
+  return {
+    replicas,
+    /** Completes the rollout of the Deployment, after which the server registers its webhooks. */
+    async finishRollout() {
+      const status = { ...ROLLOUT_STATUS, readyReplicas: 2, availableReplicas: 2 };
+      await plane.request(`${DEPLOYMENTS}/gatewright/status`, { method: "PATCH", body: { status } });
+    },
+    async close() {
+      for (const replica of replicas) await replica.kill();
+      kubelet.closeAllConnections();
+      await once(kubelet.close(), "close");
+    },
+  };
+}
+
+/** Writes a kubeconfig with the server's namespace, which a server outside a Pod takes from its context. */
+async function writeKubeconfig(plane: ControlPlane, folder: Folder): Promise<void> {
   const text = await readFile(plane.kubeconfig, "utf8");
   const kubeconfig = parse(text) as { contexts: { context: object }[] };
   for (const entry of kubeconfig.contexts) entry.context = { ...entry.context, namespace: NAMESPACE };
   await folder.write("kubeconfig", JSON.stringify(kubeconfig));
-  const logs = new Map<string, () => string>();
+}
+
+/** Starts a fake kubelet, and creates its Node. */
+async function startNode(
+  plane: ControlPlane,
+  files: CertificateData,
+  findReplica: (pod: string) => Replica | undefined,
+) {
   const kubelet = createServer({ cert: files["tls.crt"], key: files["tls.key"] }, (request, response) => {
+    // The path is /containerLogs/NAMESPACE/POD/CONTAINER.
     const [, , , pod = ""] = request.url?.split("/") ?? [];
-    response.writeHead(200, { "Content-Type": "text/plain" }).end(logs.get(pod)?.());
+    response.writeHead(200, { "Content-Type": "text/plain" }).end(findReplica(pod)?.getLog());
   });
-  const inspectors = new Map<string, number>();
-  forwardPorts(kubelet, (pod) => inspectors.get(pod));
+  forwardPorts(kubelet, (pod) => findReplica(pod)?.inspectorPort);
   await once(kubelet.listen(0, "127.0.0.1"), "listening");
-  const create = async (path: string, body: NamedObject, status: object) => {
-    await plane.request(path, { body });
-    const url = `${path}/${body.metadata.name}/status`;
-    const response = await plane.request(url, { method: "PATCH", body: { status } });
-    if (response.status !== 200) throw new Error(response.text);
-  };
-  await create(
+  await createWithStatus(
+    plane,
     "/api/v1/nodes",
     { metadata: { name: NODE } },
     {
@@ -102,25 +129,29 @@ export async function startReplicas(
       daemonEndpoints: { kubeletEndpoint: { Port: (kubelet.address() as AddressInfo).port } },
     },
   );
+  return kubelet;
+}
+
+/** Creates the namespace, and a Deployment whose rollout isn't complete yet. */
+async function createDeployment(plane: ControlPlane): Promise<void> {
   await plane.request("/api/v1/namespaces", { body: { metadata: { name: NAMESPACE } } });
-  const container = { name: "gatewright", image: "x" };
-  const template = { metadata: { labels: LABELS }, spec: { containers: [container] } };
-  const counts = { observedGeneration: 1, replicas: 2, updatedReplicas: 2 };
-  await create(
-    `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`,
+  const template = { metadata: { labels: LABELS }, spec: { containers: [CONTAINER] } };
+  await createWithStatus(
+    plane,
+    DEPLOYMENTS,
     {
       metadata: { name: "gatewright" },
       spec: { replicas: 2, selector: { matchLabels: LABELS }, template },
     },
-    { ...counts, readyReplicas: 1, availableReplicas: 1 },
+    { ...ROLLOUT_STATUS, readyReplicas: 1, availableReplicas: 1 },
   );
+}
 
-  const replicas: Replica[] = [];
-  for (const pod of ["gatewright-0", "gatewright-1"]) {
-    const [https = 0, metrics = 0, inspector = 0] = await freePorts(3);
-    inspectors.set(pod, inspector);
-    const url = `https://${address}:${https}`;
-    const config = `host: ${address}
+async function startReplica(plane: ControlPlane, folder: Folder, pod: string, webhooks: string): Promise<Replica> {
+  const address = getOwnAddress() ?? "";
+  const [https = 0, metrics = 0, inspector = 0] = await freePorts(3);
+  const url = `https://${address}:${https}`;
+  const config = `host: ${address}
 port: ${https}
 metrics: { host: ${address}, port: ${metrics} }
 inspector: { port: ${inspector} }
@@ -129,47 +160,38 @@ registration: { url: "${url}", settleSeconds: 0 }
 cluster: {}
 deployment: {}
 ${webhooks}`;
-    await folder.write(`${pod}.yaml`, config);
-    const args = ["serve", "-c", `${pod}.yaml`, "--kubeconfig", "kubeconfig"];
-    const { child, ended, url: started } = startGatewright(args, folder.path());
-    let log = "";
-    child.stdout?.on("data", (text: string) => (log += text));
-    logs.set(pod, () => log);
-    await started();
-    const ports = [
-      { name: "https", containerPort: https },
-      { name: "metrics", containerPort: metrics },
-    ];
-    const spec = { nodeName: NODE, containers: [{ ...container, ports }] };
-    await create(
-      `/api/v1/namespaces/${NAMESPACE}/pods`,
-      { metadata: { name: pod, labels: LABELS }, spec },
-      {
-        phase: "Running",
-        podIP: address,
-        podIPs: [{ ip: address }],
-        conditions: [{ type: "Ready", status: "True" }],
-        containerStatuses: [{ ...container, imageID: "", ready: true, restartCount: 0, state: { running: {} } }],
-      },
-    );
-    const kill = async () => {
-      child.kill("SIGKILL");
-      await ended;
-    };
-    replicas.push({ pod, kill });
-  }
-  return {
-    replicas,
-    /** Ends the rollout of the Deployment, after which the server registers its webhooks. */
-    async finishRollout() {
-      const path = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments/gatewright/status`;
-      const status = { ...counts, readyReplicas: 2, availableReplicas: 2 };
-      await plane.request(path, { method: "PATCH", body: { status } });
+  await folder.write(`${pod}.yaml`, config);
+  const args = ["serve", "-c", `${pod}.yaml`, "--kubeconfig", "kubeconfig"];
+  const { child, ended, url: started } = startGatewright(args, folder.path());
+  let log = "";
+  child.stdout?.on("data", (text: string) => (log += text));
+  await started();
+  const ports = [
+    { name: "https", containerPort: https },
+    { name: "metrics", containerPort: metrics },
+  ];
+  const spec = { nodeName: NODE, containers: [{ ...CONTAINER, ports }] };
+  await createWithStatus(
+    plane,
+    `/api/v1/namespaces/${NAMESPACE}/pods`,
+    { metadata: { name: pod, labels: LABELS }, spec },
+    {
+      phase: "Running",
+      podIP: address,
+      podIPs: [{ ip: address }],
+      conditions: [{ type: "Ready", status: "True" }],
+      containerStatuses: [{ ...CONTAINER, imageID: "", ready: true, restartCount: 0, state: { running: {} } }],
     },
-    async close() {
-      for (const replica of replicas) await replica.kill();
-      kubelet.closeAllConnections();
-      await once(kubelet.close(), "close");
-    },
+  );
+  const kill = async () => {
+    child.kill("SIGKILL");
+    await ended;
   };
+  return { pod, inspectorPort: inspector, getLog: () => log, kill };
+}
+
+async function createWithStatus(plane: ControlPlane, path: string, body: NamedObject, status: object): Promise<void> {
+  await plane.request(path, { body });
+  const response = await plane.request(`${path}/${body.metadata.name}/status`, { method: "PATCH", body: { status } });
+  if (response.status !== 200) throw new Error(response.text);
 }

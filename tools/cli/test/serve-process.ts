@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
 
-export interface Ended {
+export interface ProcessResult {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -13,22 +13,21 @@ export interface Ended {
 
 export interface GatewrightProcess {
   readonly child: ChildProcess;
-  readonly ended: Promise<Ended>;
-  /** Resolves to the URL of the server. Rejects if the process ends first. */
+  readonly ended: Promise<ProcessResult>;
+  /** Resolves to the URL of the server. Rejects if the process exits first. */
   url(): Promise<string>;
 }
 
-/** Starts `gatewright` with `args` in `cwd`. The caller must end the process. */
+/** Starts `gatewright` with `args` in `cwd`. The caller must stop the process. */
 export function startGatewright(args: readonly string[], cwd: string): GatewrightProcess {
-  // npm sets INIT_CWD to the user's folder, which would replace `cwd`.
+  // Drop npm's INIT_CWD, which the CLI would use instead of `cwd`.
   const { INIT_CWD: _, ...env } = process.env;
   const flags = ["--disable-warning=ExperimentalWarning", MAIN];
-  const stdio = ["ignore", "pipe", "pipe"] as const;
-  const child = spawn(process.execPath, [...flags, ...args], { cwd, env, stdio: [...stdio] });
+  const child = spawn(process.execPath, [...flags, ...args], { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
   const output = { stdout: "", stderr: "" };
   child.stdout.setEncoding("utf8").on("data", (text: string) => (output.stdout += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (output.stderr += text));
-  const ended = once(child, "close").then(([code]): Ended => ({ code, ...output }));
+  const ended = once(child, "close").then(([code]): ProcessResult => ({ code, ...output }));
   return {
     child,
     ended,

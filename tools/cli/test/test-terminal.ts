@@ -10,10 +10,12 @@ export interface TestTerminal extends Terminal {
 }
 
 /** Creates a terminal without colours, with empty standard input, in the working directory of the tests. */
-export function createTestTerminal(given: Partial<Omit<Terminal, "stdin">> & { stdin?: string } = {}): TestTerminal {
+export function createTestTerminal(
+  overrides: Partial<Omit<Terminal, "stdin">> & { stdin?: string } = {},
+): TestTerminal {
   let out = "";
   let err = "";
-  const { stdin = "", ...rest } = given;
+  const { stdin = "", ...rest } = overrides;
   return {
     stdout: { write: (text) => (out += text) },
     stderr: { write: (text) => (err += text) },
