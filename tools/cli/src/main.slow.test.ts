@@ -44,7 +44,7 @@ describe("a configuration that prints text and starts a timer", () => {
     return { code: child.exitCode, out, err };
   }
 
-  it("does not change the manifests, which are complete even if they are larger than a pipe", async () => {
+  it("does not corrupt or truncate manifests that exceed the pipe buffer", async () => {
     const deployment = 'deployment: { podAnnotations: { large: "x".repeat(3e6) } }';
     const { code, out, err } = await run([MAIN, "manifests", "--image", "a/b:1"], deployment);
     expect(out.slice(0, 100)).to.match(/^# Created by/);
@@ -66,7 +66,7 @@ describe("a configuration that prints text and starts a timer", () => {
   }
 
   for (const [name, args] of Object.entries({ "gatewright serve": [MAIN, "serve"], "gatewright-server": [SERVER] })) {
-    it(`does not prevent the end of ${name} after an error`, async () => {
+    it(`does not keep ${name} from exiting after an error`, async () => {
       const { code, out, err } = await run(args, "prot: 1");
       expect(out).to.include("noise of the configuration");
       expect(err).to.include('unknown key "prot"');

@@ -23,7 +23,7 @@ describe("nameSlowPlugins()", () => {
     ["review pod.json", "slow", pluginModule("slow", "setup: () => new Promise((end) => setTimeout(end, 1e9)),")],
   ] as const) {
     const [cause] = /\w*\W*(?:for \(;;\)|new Promise)/.exec(source) ?? [];
-    it(`names the plugin during gatewright ${command}, until Ctrl-C ends both: ${cause}`, async () => {
+    it(`names a plugin that hangs in gatewright ${command}, and still exits on Ctrl-C (${cause})`, async () => {
       const { child, ended } = await run(command, source);
       let text = "";
       for await (const chunk of child.stderr as Readable) {

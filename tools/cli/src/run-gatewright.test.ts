@@ -21,13 +21,13 @@ describe("gatewright", () => {
     expect(await run()).to.deep.equal({ code: 2, out: "", err: out });
   });
 
-  it("has a help that fits on one screen, also with the shell's prompt", async () => {
+  it("fits its help and the shell prompt on one screen", async () => {
     const lines = (await run("--help")).out.split("\n");
     expect(lines.length).to.be.at.most(24);
     expect(lines.filter((line) => line.length > 100)).to.deep.equal([]);
   });
 
-  it("says which command does the work of an unknown command", async () => {
+  it("suggests the equivalent of an unknown command", async () => {
     expect(await run("scan", "-c", "a.yaml")).to.deep.equal({
       code: 2,
       out: "",
@@ -61,7 +61,7 @@ describe("gatewright", () => {
     expect(terminal.err()).to.match(/^TypeError: x is not a function\n {4}at /);
   });
 
-  it("runs no command of GitHub Actions that an error quotes from a file", () => {
+  it("escapes GitHub Actions workflow commands in error messages", () => {
     const text = "no file a\n::error::b\r::error::c##[stop-commands]d";
     for (const error of [new Error(text), new CommandError(text, 1)]) {
       const terminal = createTestTerminal();

@@ -32,7 +32,7 @@ deployment: ${deployment}`;
   }
   const runModule = (text: string, ...args: string[]) => run({ "gatewright.config.ts": text }, ...args);
 
-  it("gives the manifests of the same YAML, without a ConfigMap and without arguments", async () => {
+  it("produces the same manifests as the equivalent YAML, minus the ConfigMap and arguments", async () => {
     const parse = ({ out }: { out: string }) => parseAllDocuments(out).map((document) => document.toJS());
     const ofYaml = parse(await run({ "gatewright.yaml": yaml }, "manifests"));
     const expected = ofYaml.filter(({ kind }) => kind !== "ConfigMap");
@@ -67,7 +67,7 @@ deployment: ${deployment}`;
   });
 
   for (const command of ["manifests", "serve", "dev", "register", "unregister", "status"]) {
-    it(`is rejected beside gatewright.yaml by ${command}`, async () => {
+    it(`makes ${command} fail if gatewright.yaml also exists`, async () => {
       const { code, err } = await run({ "gatewright.config.ts": toModule(), "gatewright.yaml": yaml }, command);
       expect(err).to.include("multiple configuration files, gatewright.config.ts and gatewright.yaml");
       expect(code).to.equal(2);
@@ -81,14 +81,14 @@ deployment: ${deployment}`;
     ["export default {};", "the default export is not the result of defineConfig()"],
     ['import "./missing.ts";', "cannot be imported: "],
   ] as const) {
-    it(`is named in the error ${message}`, async () => {
+    it(`prefixes an error with the file name: ${message}`, async () => {
       const { code, err } = await runModule(text, "manifests");
       expect(err).to.include(`gatewright.config.ts: ${message}`);
       expect(code).to.equal(2);
     });
   }
 
-  it("is the advice for middleware in YAML", async () => {
+  it("is suggested when a YAML configuration sets middleware", async () => {
     const { err } = await run({ "gatewright.yaml": `${yaml}\nmiddleware: []` }, "manifests");
     expect(err).to.include("/middleware: is code, which YAML cannot contain: use gatewright.config.ts");
   });

@@ -35,7 +35,7 @@ describe("gatewright certs create-client", () => {
     }
   });
 
-  it("overwrites no file", async () => {
+  it("never overwrites a file", async () => {
     await folder.write("client.yaml", "deployment: {}");
     const args = ["create-client", "-c", "client.yaml", "--output-dir", "twice"];
     expect(await run(args)).to.include({ code: 0 });

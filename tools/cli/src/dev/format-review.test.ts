@@ -39,7 +39,7 @@ describe("formatReview(review, colours)", () => {
     ]);
   });
 
-  it("shows the field of a denial whose message has the same letters in another word", () => {
+  it("shows a denial's field even if the message contains it as part of a word", () => {
     const findings = [{ plugin: "one", kind: "denial", message: "must specify a team", field: "spec" }] as const;
     expect(formatReview({ ...review, findings }, false)).to.include("one: spec: must specify a team");
   });

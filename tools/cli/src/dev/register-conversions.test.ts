@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import { createConversionRegistration } from "./register-conversions.ts";
 
 describe("createConversionRegistration(cluster, print)", () => {
-  it("sends no request to the user's own cluster, and says why", async () => {
+  it("leaves an existing cluster untouched, and explains why", async () => {
     const used: PropertyKey[] = [];
     const connection = new Proxy({} as ClusterConnection, { get: (_, method) => void used.push(method) });
     const lines: string[] = [];

@@ -93,7 +93,7 @@ describe("gatewright dev", () => {
     }
   }
 
-  describe("with its own API server", () => {
+  describe("with a local API server", () => {
     let folder: string;
     let running: Awaited<ReturnType<typeof start>>;
     before(async () => {
@@ -108,7 +108,7 @@ describe("gatewright dev", () => {
     const respondsWith = (text: string) =>
       waitUntil(async () => (await createPod(running.cluster)).endsWith(text), { what: text });
 
-    it("reviews each request while a file is saved, and uses the saved file", async () => {
+    it("hot reloads a saved file without dropping requests", async () => {
       const found = new Set<string>();
       let isOver = false;
       const requests = (async () => {
@@ -162,7 +162,7 @@ describe("gatewright dev", () => {
       await respondsWith("version 0");
     });
 
-    it("names a plugin that does not finish loading, and ends it when a file is saved", async () => {
+    it("names a plugin that does not finish loading, and kills it when a file is saved", async () => {
       for (const [index, [source, name]] of [
         ["for (;;);", "./no-host-network.ts"],
         ["await new Promise(() => {});", "./no-host-network.ts"],
@@ -227,7 +227,7 @@ describe("gatewright dev", () => {
     });
   });
 
-  it("ends after Ctrl-C while its API server starts", async () => {
+  it("exits on Ctrl-C while the API server is starting", async () => {
     const folder = await createFolder(files);
     const { child, getOutput } = run(folder);
     await waitUntil(() => existsSync(join(folder, ".gatewright/etcd")), { what: "etcd" });
@@ -273,7 +273,7 @@ describe("gatewright dev", () => {
       await end(child);
     });
 
-    it("does not connect the plugins to another cluster after a change of the current context, and ends without an API server", async () => {
+    it("rejects a reload after the current context changes, and exits even if the API server is down", async () => {
       const { folder, useContext } = await createProject();
       await useContext("test");
       const { child, cluster, prints } = await start(folder, options, plane.kubeconfig);
@@ -288,7 +288,7 @@ describe("gatewright dev", () => {
     });
   });
 
-  it("runs the middleware of a module, and loads it again after a change of an import", async () => {
+  it("runs the middleware of a module, and reloads it when an import changes", async () => {
     const { "gatewright.yaml": _yaml, ...plugin } = files;
     const folder = await createFolder({
       ...plugin,

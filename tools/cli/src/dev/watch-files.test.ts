@@ -45,7 +45,7 @@ describe("watchFiles", () => {
     "in a folder that is created later": "project/texts/en/message.ts",
     "outside of the root": "shared/rules.ts",
   })) {
-    it(`reports a file ${name}, also after its folder is removed and created again`, async () => {
+    it(`reports a file ${name}, even after its folder is deleted and recreated`, async () => {
       watcher.add(join(folder, path));
       await expectReport(path);
       rmSync(join(folder, dirname(path)), { recursive: true });

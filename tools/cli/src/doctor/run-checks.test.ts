@@ -75,7 +75,7 @@ describe("inspectWebhooks(snapshot)", () => {
     expect([getSeverity("deployments"), getSeverity("deployments", "daemonsets")]).to.deep.equal(["info", "warning"]);
   });
 
-  it("sorts findings by severity, and adds the place and a fix", () => {
+  it("sorts findings by severity, and adds a location and a fix", () => {
     const settings = { failurePolicy: "Ignore", rules: [rule(["pod"], ["CREATE"])] };
     const findings = examine([validating(webhook(settings))]);
     expect(findings.map(({ severity }) => severity)).to.deep.equal(["error", "warning"]);
@@ -90,7 +90,7 @@ describe("inspectWebhooks(snapshot)", () => {
     });
   });
 
-  it("throws no error for invalid objects", () => {
+  it("does not throw on invalid objects", () => {
     const plain = fc.jsonValue({ maxDepth: 3 });
     const kinds = ["Validating", "Mutating"].map((kind) => `${kind}WebhookConfiguration`);
     const kind = fc.constantFrom(
@@ -127,7 +127,7 @@ describe("inspectWebhooks(snapshot)", () => {
 });
 
 describe("allChecks", () => {
-  it("has the checks in the order of their unique numbers", () => {
+  it("lists the checks in numerical order, without duplicate numbers", () => {
     const numbers = allChecks.map(({ id }) => /^GWD\d{3}(?=-[a-z-]+$)/.exec(id)?.[0] ?? "");
     expect(new Set(numbers).size).to.equal(allChecks.length);
     expect(numbers).not.to.include("");

@@ -34,7 +34,7 @@ describe("followReplicas(options)", () => {
   }
   const until = (what: string, isTrue: () => boolean) => waitUntil(async () => isTrue(), { what });
 
-  it("returns each review once while replicas start, end and lose their connection", async () => {
+  it("reports each review once as replicas start, stop and reconnect", async () => {
     const seen: string[] = [];
     const lines: string[] = [];
     await start("old");

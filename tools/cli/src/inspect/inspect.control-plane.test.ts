@@ -54,7 +54,7 @@ describe("gatewright inspect", () => {
     return gatewright;
   }
 
-  it("inspect: shows the reviews of all replicas, and replays them in the replica", async () => {
+  it("shows the reviews of all replicas, and replays them in the replica", async () => {
     const { child, ended } = start("inspect");
     const [greeting] = (await once(child.stdout as Readable, "data")) as [string];
     const [, url = "", token = ""] = /^Inspector: (\S+)#token=(\w+)\n$/.exec(greeting) ?? [];
@@ -92,7 +92,7 @@ describe("gatewright inspect", () => {
       .and.match(/gatewright-1: connected\n/);
   });
 
-  it("--output: writes the reviews of all replicas to a private file, and overwrites no file", async () => {
+  it("records the reviews of all replicas to a private file with --output, and never overwrites a file", async () => {
     const file = join(folder.path(), "reviews.jsonl");
     const read = async () => (await readFile(file, "utf8").catch(() => "")).trim().split("\n");
     const { child, ended } = start("inspect", "-o", "reviews.jsonl");
@@ -126,12 +126,12 @@ describe("gatewright inspect", () => {
     return shown;
   }
 
-  it("--output: names a replica without an inspector", async () => {
+  it("reports a replica without an inspector while recording", async () => {
     const expected = /^gatewright-0: no inspector at port 8401: add inspector: \{\}/m;
     expect(await readProblem(expected, "--inspector-port", "8401")).to.match(expected);
   });
 
-  it("--output: names the missing permissions for pods/portforward", async () => {
+  it("reports missing pods/portforward permissions while recording", async () => {
     const rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/gatewright-system";
     const rules = [
       { apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] },

@@ -106,7 +106,7 @@ describe("a server with a conversion, on a real API server", () => {
     expect((await response.toArray()).join("")).to.equal("ok");
   });
 
-  it("registers in a CustomResourceDefinition that is installed later, and may change no other", async () => {
+  it("registers in a CustomResourceDefinition that is installed later, without permission to patch others", async () => {
     await kubectl(["apply", "-f", "-"], widgetCrd());
     await untilRegistered();
     const { stdout } = await plane.kubectl(["auth", "can-i", "patch", "crd/other.example.com", "--as=server"]);
@@ -154,13 +154,13 @@ describe("a server with a conversion, on a real API server", () => {
     }
   });
 
-  it("cannot get a stored object with more values than its limit, because etcd stores no object of this size", async () => {
+  it("has a value limit that no object small enough for etcd can exceed", async () => {
     // Three bytes have at most two values.
     const body = { ...widget("v1", { size: 1 }, "large"), padding: "a".repeat((1_572_864 / 2) * 3) };
     expect((await plane.request(path("v1"), { body })).text).to.match(/larger than max|too large/);
   });
 
-  it("names a stored object with too many levels, which can be deleted in the storage version", async () => {
+  it("reports a stored object that is nested too deeply, which can still be deleted in the storage version", async () => {
     const padding: unknown = JSON.parse(`${"[".repeat(1_001)}${"]".repeat(1_001)}`);
     await plane.request(path("v1"), { body: { ...widget("v1", { size: 1 }, "deep"), padding } });
     const { text } = await plane.request(`${path("v1alpha1")}/deep`);
@@ -201,7 +201,7 @@ describe("a server with a conversion, on a real API server", () => {
     await until("conversions with the new CA", converts);
   });
 
-  it("keeps the conversion after gatewright unregister and after the server's end, and says so", async () => {
+  it("keeps the conversion after gatewright unregister and after shutdown, and tells the user", async () => {
     const named = { name: "gatewright", installation: undefined };
     const conversion = await getConversion();
     await server.close();

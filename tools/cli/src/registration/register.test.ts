@@ -50,7 +50,7 @@ function cluster(): ClusterConnection {
   return createFakeCluster({ objects });
 }
 
-describe("registration of the webhooks", () => {
+describe("webhook registration", () => {
   const folder = useConfigurations();
   const plan = async (text = FILE): Promise<RegistrationPlan> => {
     await folder.write("ca.crt", await testCa());
@@ -88,7 +88,7 @@ describe("registration of the webhooks", () => {
     );
   });
 
-  it("is rejected if the Service does not lead to the server, also without waiting", async () => {
+  it("fails if the Service does not route to the server, even without waiting for the rollout", async () => {
     const connection = cluster();
     const now = { ...options, timeoutSeconds: undefined };
     const missing = await plan(FILE.replace("Seconds: 0", "Seconds: 0, service: { name: hook }"));
@@ -101,7 +101,7 @@ describe("registration of the webhooks", () => {
     expect(await found(connection)).to.equal(undefined);
   });
 
-  it("has no caBundle if cert-manager writes the CA later", async () => {
+  it("omits the caBundle if cert-manager writes the CA later", async () => {
     const text = FILE.replace(/tls: .*/, "tls: { certManager: { issuerRef: { name: a } } }");
     const [result] = await register(cluster(), await plan(text), options);
     expect(result?.metadata.annotations).to.include({
@@ -131,7 +131,7 @@ describe("registration of the webhooks", () => {
     expect(await found(connection)).to.not.equal(undefined);
   });
 
-  it("is prevented by an annotation on the Deployment from unregister() until the next register()", async () => {
+  it("marks the Deployment as unregistered from unregister() until the next register()", async () => {
     const connection = cluster();
     await register(connection, await plan(), options);
     const getAnnotation = async () => {
@@ -145,7 +145,7 @@ describe("registration of the webhooks", () => {
     expect(await getAnnotation()).to.equal("false");
   });
 
-  it("is undone by unregister() even if the Deployment cannot be changed", async () => {
+  it("deletes the configurations in unregister() even if the Deployment cannot be annotated", async () => {
     const connection = cluster();
     await register(connection, await plan(), options);
     const apply = () => Promise.reject(new Error("forbidden"));
@@ -158,7 +158,7 @@ describe("registration of the webhooks", () => {
 });
 
 describe("checkOnlyServer(connection)", () => {
-  it("works with a connection that is a class", async () => {
+  it("works with a connection that is a class instance", async () => {
     const connection = new ClassConnection(cluster());
     await checkOnlyServer(connection);
     await connection.close();

@@ -44,7 +44,7 @@ describe("gatewright status and inspect", () => {
     expect(await find("status")).to.equal("gatewright-system/default");
   });
 
-  it("use the values for the cluster if the configuration file has variables", async () => {
+  it("use a variable's default instead of the local environment", async () => {
     await folder.write("variables.yaml", "deployment:\n  namespace: ${HOME:-guards}\nlog: ${LOG}");
     expect(await find("status", "-c", "variables.yaml")).to.equal("guards/gatewright");
   });

@@ -46,7 +46,7 @@ describe("obsolete objects, with a real API server", () => {
     return text;
   }
 
-  it("lets register fail until everything that was removed from the file is deleted", async () => {
+  it("makes register fail until everything that was removed from the file is deleted", async () => {
     const register = "register --no-wait --ca-file test-ca.crt";
     await writeFile(join(cwd, "test-ca.crt"), await testCa());
     await install({ deployment: DEPLOYMENT, webhooks });

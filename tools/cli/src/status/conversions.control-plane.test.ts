@@ -65,7 +65,7 @@ describe("gatewright status for a server with a conversion", () => {
     await expectRows("conversion", /^ok: widgets\.[\w.]+: the API server can read an object as v1, v2$/);
   });
 
-  it("does not take the error of a conversion for an error of the admission webhooks", async () => {
+  it("does not report a conversion error as a registration error", async () => {
     const setOwner = (owner: string | null) =>
       patchCrd(CRD_NAME, { metadata: { annotations: { "gatewright.dev/installation": owner } } });
     await expectRows("registration", /^ok: .*$/);
@@ -76,7 +76,7 @@ describe("gatewright status for a server with a conversion", () => {
     await expectRows("conversion", /^ok: .*$/);
   });
 
-  it("names a CustomResourceDefinition whose caBundle does not verify, also after gatewright unregister", async () => {
+  it("names a CustomResourceDefinition whose caBundle does not verify, even after gatewright unregister", async () => {
     await run("unregister");
     await expectRows("caBundle", /^ok: .*$/);
     // The server would revert drift in its own CustomResourceDefinition, so this is a copy with another name.

@@ -60,7 +60,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     return lines.filter((line) => line.startsWith(subject));
   }
 
-  it("says since when the logs are complete if they begin less than an hour ago", async () => {
+  it("notes when the logs begin if they cover less than an hour", async () => {
     const lastState = terminated("Error", 1, "", 20);
     const since = lastState.terminated.startedAt.toISOString().slice(11, 16);
     expect(await getLines("last hour", { ready: true, restartCount: 3, state: running(5), lastState })).to.deep.equal([
@@ -121,7 +121,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     });
   }
 
-  it("shows an error of the registration until the server recovers or restarts", async () => {
+  it("shows a registration error until the server recovers or restarts", async () => {
     const line = (minutes: number, fields: object) =>
       JSON.stringify({ time: minutesAgo(minutes), part: "registration", ...fields });
     const error = line(9, { reason: "no Service", msg: "cannot register the webhooks; retrying" });

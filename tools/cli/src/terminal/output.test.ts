@@ -15,7 +15,7 @@ describe("shellQuote(text)", () => {
 });
 
 describe("writeOutput(terminal, format, data, table)", () => {
-  it("aligns the columns of a table, also with coloured cells", async () => {
+  it("aligns the columns of a table, even with coloured cells", async () => {
     const terminal = createTestTerminal({ colours: true });
     const name = createColors(terminal)("error", "leaf");
     const rows = [

@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { withProgress } from "./progress.ts";
 
-describe("withProgress(terminal, what, work)", () => {
+describe("withProgress(terminal, step, work)", () => {
   it("prints each step once, in its own line, without a terminal", async () => {
     const terminal = createTestTerminal();
     const work = async (showProgress: (what: string) => void) => {

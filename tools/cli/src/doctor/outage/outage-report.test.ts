@@ -61,7 +61,7 @@ describe("outage table", () => {
     expect(new Set(Object.values(all))).to.deep.equal(new Set(["yes"]));
   });
 
-  it("knows which operations need a write of Kubernetes' own components", () => {
+  it("maps each blocked write of a Kubernetes component to the operations that need it", () => {
     const blocked: Record<string, string> = {
       "UPDATE nodes/status": "nodes-register volumes",
       "CREATE csinodes storage.k8s.io": "nodes-register",
