@@ -53,7 +53,7 @@ export interface Type {
   getFields(namespace: string | undefined): object;
 }
 
-function type(key: string, kind: string, fields: object | Type["getFields"], ...subresources: string[]): Type {
+function defineType(key: string, kind: string, fields: object | Type["getFields"], ...subresources: string[]): Type {
   const slash = key.lastIndexOf("/");
   return {
     apiVersion: key.slice(0, slash),
@@ -66,28 +66,32 @@ function type(key: string, kind: string, fields: object | Type["getFields"], ...
 }
 
 export const types = [
-  type("v1/configmaps", "ConfigMap", { data: { key: "value" } }),
-  type("v1/pods", "Pod", { spec: podSpec }, "status", "eviction", "exec"),
-  type("v1/pods", "Pod", { spec: podSpec }),
-  type("v1/namespaces", "Namespace", {}, "status"),
-  type(
+  defineType("v1/configmaps", "ConfigMap", { data: { key: "value" } }),
+  defineType("v1/pods", "Pod", { spec: podSpec }, "status", "eviction", "exec"),
+  defineType("v1/pods", "Pod", { spec: podSpec }),
+  defineType("v1/namespaces", "Namespace", {}, "status"),
+  defineType(
     "apps/v1/deployments",
     "Deployment",
     { spec: { selector: { matchLabels: app }, template: { metadata: { labels: app }, spec: podSpec } } },
     "scale",
   ),
-  type("autoscaling/v1/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: scaling }),
-  type("autoscaling/v2/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: scaling }),
-  type("v1/events", "Event", (namespace) => ({ ...event, reportingComponent: "a", involvedObject: { namespace } })),
-  type("events.k8s.io/v1/events", "Event", (namespace) => ({
+  defineType("autoscaling/v1/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: scaling }),
+  defineType("autoscaling/v2/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: scaling }),
+  defineType("v1/events", "Event", (namespace) => ({
+    ...event,
+    reportingComponent: "a",
+    involvedObject: { namespace },
+  })),
+  defineType("events.k8s.io/v1/events", "Event", (namespace) => ({
     ...event,
     reportingController: "a",
     regarding: { namespace },
   })),
-  type("example.com/v1/widgets", "Widget", { spec: { replicas: 1 } }, "status", "scale"),
-  type("example.com/v2/widgets", "Widget", { spec: { replicas: 1 } }, "status", "scale"),
-  type("example.com/v2/gadgets", "Gadget", { spec: { replicas: 2 } }),
-  type("admissionregistration.k8s.io/v1/validatingwebhookconfigurations", "ValidatingWebhookConfiguration", {}),
+  defineType("example.com/v1/widgets", "Widget", { spec: { replicas: 1 } }, "status", "scale"),
+  defineType("example.com/v2/widgets", "Widget", { spec: { replicas: 1 } }, "status", "scale"),
+  defineType("example.com/v2/gadgets", "Gadget", { spec: { replicas: 2 } }),
+  defineType("admissionregistration.k8s.io/v1/validatingwebhookconfigurations", "ValidatingWebhookConfiguration", {}),
 ];
 
 /** Returns the URL path of a collection. */
@@ -97,32 +101,35 @@ export function getPath({ apiVersion, resource }: Type, namespace: string | unde
     .join("/");
 }
 
-export function createObject(of: Type, metadata: NonNullable<KubernetesObject["metadata"]>): KubernetesObject {
-  return { apiVersion: of.apiVersion, kind: of.kind, metadata, ...of.getFields(metadata.namespace) };
+export function createObject(type: Type, metadata: NonNullable<KubernetesObject["metadata"]>): KubernetesObject {
+  return { apiVersion: type.apiVersion, kind: type.kind, metadata, ...type.getFields(metadata.namespace) };
 }
 
 /** Returns the metadata of the objects that exist in the cluster. */
 export function listStored({ kind, isNamespaced }: Type): { name: string; namespace?: string }[] {
   if (kind === "Namespace") return namespaces.map(({ metadata }) => metadata);
   return NAMESPACES.flatMap((namespace, index) =>
-    [index, (index + 1) % LABELS.length].map((chosen) => ({
-      name: `stored-${namespace}-${chosen}`,
+    [index, (index + 1) % LABELS.length].map((labelIndex) => ({
+      name: `stored-${namespace}-${labelIndex}`,
       ...(isNamespaced && { namespace }),
-      ...(LABELS[chosen] && { labels: LABELS[chosen] }),
+      ...(LABELS[labelIndex] && { labels: LABELS[labelIndex] }),
     })),
   );
 }
 
-const OPERATIONS: Readonly<Record<string, Operation>> = { eviction: "CREATE", exec: "CONNECT" };
+const SUBRESOURCE_OPERATIONS: Readonly<Record<string, Operation>> = { eviction: "CREATE", exec: "CONNECT" };
 
-export const generatedRequest = fc.constantFrom(...types).chain((of) =>
+export const generatedRequest = fc.constantFrom(...types).chain((type) =>
   fc.record({
-    type: fc.constant(of),
+    type: fc.constant(type),
     action: fc.constantFrom<{ operation: Operation; subResource?: string }[]>(
       ...(["CREATE", "CREATE", "UPDATE", "DELETE"] as const).map((operation) => ({ operation })),
-      ...of.subresources.map((subResource) => ({ operation: OPERATIONS[subResource] ?? "UPDATE", subResource })),
+      ...type.subresources.map((subResource) => ({
+        operation: SUBRESOURCE_OPERATIONS[subResource] ?? "UPDATE",
+        subResource,
+      })),
     ),
-    stored: fc.constantFrom(...listStored(of)),
+    stored: fc.constantFrom(...listStored(type)),
     labels: fc.constantFrom(...LABELS),
     naming: fc.constantFrom({ name: "new" }, { name: "other" }, { generateName: "generated-" }),
   }),

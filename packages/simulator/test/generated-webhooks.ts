@@ -9,7 +9,7 @@ const oneOf = fc.constantFrom;
 const none = fc.constant(undefined);
 
 /** An API group, its versions and valid lists of its resources. No group has the version `v9`. */
-const TARGETS: [string, string[], string[][]][] = [
+const TARGETS: [group: string, versions: string[], resourceLists: string[][]][] = [
   ["", ["v1"], [["configmaps", "pods"], ["pods/*"], ["pods/eviction", "pods/exec"], ["events"], ["*"]]],
   ["", ["v1", "v9"], [["namespaces", "namespaces/status"], ["*/status"], ["*/*"]]],
   ["apps", ["v1"], [["deployments"], ["deployments/scale"], ["*/*"]]],
@@ -50,7 +50,7 @@ const byName = (operator: string) => ({
   matchExpressions: [{ key: "kubernetes.io/metadata.name", operator, values: ["red", "new"] }],
 });
 
-/** Some of them fail for requests without a field. */
+/** Match conditions. Some read fields that not every request has, which covers evaluation errors too. */
 const EXPRESSIONS = [
   'request.userInfo.username != "alice"',
   '"developers" in request.userInfo.groups || request.operation == "DELETE"',
@@ -104,7 +104,7 @@ export function getPatch(
   if (object?.metadata === undefined || ["allow", "deny", "fail"].includes(behavior)) return [];
   const set = (path: string, value: unknown) => [{ op: "add", path, value }] as PatchOperation[];
   const spec = object["spec"] as { replicas: number; containers?: { name: string }[] } | undefined;
-  // The API server discards the metadata of most subresources.
+  // Don't patch the metadata of these subresources, because the API server would discard the change.
   if (subResource === "scale") return set("/spec/replicas", (spec?.replicas ?? 0) + 1);
   if (subResource === "status") return [];
   const { labels: { team, ...labels } = {}, annotations = {} } = object.metadata;

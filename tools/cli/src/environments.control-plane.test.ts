@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ClusterConnection } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
-import type { ScanReport } from "./scan/scan-cluster.ts";
+import type { ScanReport } from "./scan/scan-report.ts";
 import { loadConfigFile } from "@gatewright/server";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { configFolders } from "@gatewright/test-helpers/config-folder";

@@ -1,6 +1,6 @@
 import { ClusterError } from "@gatewright/core";
 
-/** Creates a `ClusterError` with a message as from the API server. Source: apimachinery/pkg/api/errors/errors.go */
+/** Creates an error that is worded like the API server's. Source: apimachinery/pkg/api/errors/errors.go */
 const createError = (status: number, reason: string, message: string): ClusterError =>
   new ClusterError(message, { status, reason });
 
@@ -9,7 +9,7 @@ export const formatResource = (group: string, resource: string): string =>
   group === "" ? resource : `${resource}.${group}`;
 
 /**
- * Creates the error 404 for a resource that the fake cluster does not have.
+ * Creates a 404 error for a resource that the fake cluster doesn't serve.
  *
  * @param why - hint for the author of the test, which is not in the API server's own message
  */

@@ -6,11 +6,10 @@ import type {
   UserInfo,
 } from "@gatewright/core";
 import { ACCESS_REVIEWS, type CallOptions, type WatchEvent } from "@gatewright/core/cluster";
-import { applied } from "./server-side-apply.ts";
-import { createEventLog } from "./watch-log.ts";
-import { createObjects } from "./objects.ts";
-import { closed, conflict, notAllowed, notServed } from "./errors.ts";
-import { createDirectory, type FakeCustomResource, type FakeResource } from "./served-resources.ts";
+import { WatchLog } from "./watch-log.ts";
+import { ObjectWriter } from "./object-writer.ts";
+import { closed, notAllowed, notServed } from "./errors.ts";
+import { type FakeCustomResource, ResourceIndex } from "./served-resources.ts";
 import { copyJson, createObjectStore } from "./object-store.ts";
 import { createReads, findScopeIssue } from "./reads.ts";
 
@@ -42,8 +41,6 @@ export interface FakeClusterOptions {
   can?(user: UserInfo, action: ResourceAttributes | NonResourceAttributes): boolean;
 }
 
-type Json = Record<string, unknown>;
-
 /**
  * Creates a fake Kubernetes cluster in memory, for tests without an API server.
  *
@@ -56,24 +53,21 @@ type Json = Record<string, unknown>;
  * await admit([quota()], creates(configMap), { cluster });
  */
 export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConnection {
-  const { objects: initial = [], customResources = {}, namespace: ownNamespace = "gatewright-system" } = options;
-  const { username = `system:serviceaccount:${ownNamespace}:gatewright` } = options;
-  const { can = ({ groups = [] }) => groups.includes("system:masters") } = options;
-  const directory = createDirectory(customResources);
-  const events = createEventLog();
+  const {
+    objects = [],
+    customResources = {},
+    namespace: serverNamespace = "gatewright-system",
+    username = `system:serviceaccount:${serverNamespace}:gatewright`,
+    can = ({ groups = [] }) => groups.includes("system:masters"),
+  } = options;
+  const resources = new ResourceIndex(customResources);
+  const events = new WatchLog();
   const store = createObjectStore();
   const reads = createReads(store);
-  const objects = createObjects(store, events);
+  const writer = new ObjectWriter(store, events);
   const closing = new AbortController();
-  /** The object from the last server-side apply, for each uid and field manager. */
-  const applications = new Map<string, Json>();
+  seedObjects(writer, resources, objects, serverNamespace);
 
-  const find = (resource: string, namespace?: string): FakeResource => {
-    const served = directory.find(resource);
-    const wrong = findScopeIssue(served, namespace);
-    if (wrong !== undefined) throw notServed(wrong);
-    return served;
-  };
   /**
    * Runs a call to the fake cluster, unless the call is aborted or the connection is closed.
    * Returns a copy, so that callers cannot change the stored objects.
@@ -84,19 +78,17 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     const result = run();
     return copyJson(result);
   };
-  const findServed = (resource: string, { metadata }: KubernetesObject): FakeResource =>
-    find(resource, metadata?.namespace);
 
-  const connection: ClusterConnection = {
+  return {
     url: "https://fake-cluster.invalid",
-    namespace: ownNamespace,
-    username: (limits = {}) => call(limits, () => username),
-    listResources: (apiVersion, limits = {}) => call(limits, () => directory.list(apiVersion)),
-    get: (resource, name, { namespace, ...limits } = {}) =>
-      call(limits, () => reads.get(directory.find(resource), name, namespace)),
+    namespace: serverNamespace,
+    username: (callOptions = {}) => call(callOptions, () => username),
+    listResources: (apiVersion, callOptions = {}) => call(callOptions, () => resources.list(apiVersion)),
+    get: (resource, name, { namespace, ...callOptions } = {}) =>
+      call(callOptions, () => reads.get(resources.get(resource), name, namespace)),
     async list(resource, { namespace, name, labelSelector = "", limit, transform, ...rest } = {}) {
       const list = await call(rest, () => {
-        const all = reads.list(directory.find(resource), { namespace, name, labelSelector });
+        const all = reads.list(resources.get(resource), { namespace, name, labelSelector });
         const start = Number(rest.continue ?? 0);
         const end = start + (limit ?? all.length);
         return {
@@ -110,57 +102,53 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     async watch(resource, watchOptions) {
       closing.signal.throwIfAborted();
       watchOptions.signal.throwIfAborted();
-      const served = directory.find(resource);
+      const served = resources.get(resource);
       const stream = events.watch(served.id, watchOptions, closing.signal);
-      return versioned(stream, served.apiVersion);
+      return withApiVersion(stream, served.apiVersion);
     },
-    create: (resource, object, { dryRun = false, ...limits }) =>
-      call(limits, () => {
+    create: (resource, object, { dryRun = false, ...callOptions }) =>
+      call(callOptions, () => {
         if (resource === ACCESS_REVIEWS) return handleAccessReview(object, can);
-        const served = directory.find(resource);
-        const wrong = findScopeIssue(served, object.metadata?.namespace);
-        // Without a namespace, a create has the same URL as a list. The API server returns 405 and not 404.
-        if (wrong !== undefined) throw served.namespaced ? notAllowed(wrong) : notServed(wrong);
-        return dryRun ? object : objects.create(served, object);
+        const served = resources.get(resource);
+        const scopeIssue = findScopeIssue(served, object.metadata?.namespace);
+        // Without a namespace, a create has the URL of a cluster-wide list, so the API server returns 405, not 404.
+        if (scopeIssue !== undefined) throw served.namespaced ? notAllowed(scopeIssue) : notServed(scopeIssue);
+        return dryRun ? object : writer.create(served, object);
       }),
-    update: (resource, object, limits) => call(limits, () => objects.update(findServed(resource, object), object)),
-    apply: (resource, object, { fieldManager, ...limits }) =>
-      call(limits, () => {
-        const served = findServed(resource, object);
-        const desired = copyJson(object);
-        const { name = "", namespace, resourceVersion } = desired.metadata;
-        const live = store.get(served.id, name, namespace);
-        if (live === undefined && resourceVersion !== undefined) {
-          throw conflict(served.groupResource, name, "there is no such object");
-        }
-        const saved = (uid: string | undefined) => `${uid} ${fieldManager}`;
-        if (live === undefined) {
-          const made = objects.create(served, desired);
-          applications.set(saved(made.metadata.uid), desired as unknown as Json);
-          return made;
-        }
-        const key = saved(live.metadata.uid);
-        const merged = applied(live as unknown as Json, applications.get(key), desired as never);
-        const after = objects.update(served, merged as unknown as KubernetesObject);
-        applications.set(key, desired as unknown as Json);
-        return after;
-      }),
-    delete: (resource, name, { namespace, signal, ...which } = {}) =>
-      call({ signal }, () => objects.delete(find(resource, namespace), name, { namespace, ...which })),
+    update: (resource, object, callOptions) =>
+      call(callOptions, () => writer.update(resources.getInScope(resource, object.metadata?.namespace), object)),
+    apply: (resource, object, { fieldManager, ...callOptions }) =>
+      call(callOptions, () =>
+        writer.apply(resources.getInScope(resource, object.metadata?.namespace), object, fieldManager),
+      ),
+    delete: (resource, name, { signal, ...deleteOptions } = {}) =>
+      call({ signal }, () =>
+        writer.delete(resources.getInScope(resource, deleteOptions.namespace), name, deleteOptions),
+      ),
     async close() {
       closing.abort(closed());
     },
   };
-  const isNamespace = ({ kind }: KubernetesObject) => kind === "Namespace";
-  const [namespaces, others] = [initial.filter(isNamespace), initial.filter((object) => !isNamespace(object))];
-  const implicit = [...new Set(["default", ownNamespace])]
+}
+
+/** Creates the initial objects, and the namespaces that always exist. */
+function seedObjects(
+  writer: ObjectWriter,
+  resources: ResourceIndex,
+  objects: readonly KubernetesObject[],
+  serverNamespace: string,
+): void {
+  const getResource = (object: KubernetesObject) =>
+    resources.getInScope(resources.keyOf(object), object.metadata?.namespace);
+  const namespaces = objects.filter(({ kind }) => kind === "Namespace");
+  const others = objects.filter(({ kind }) => kind !== "Namespace");
+  const implicit = [...new Set(["default", serverNamespace])]
     .filter((name) => !namespaces.some(({ metadata }) => metadata?.name === name))
     .map((name): KubernetesObject => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } }));
   for (const object of [...implicit, ...namespaces, ...others]) {
-    const served = findServed(directory.keyOf(object), object);
-    objects.create(served, object, object.metadata?.creationTimestamp ?? undefined);
+    writer.create(getResource(object), object, object.metadata?.creationTimestamp ?? undefined);
   }
-  // Last, because nothing can be created in a terminating namespace.
+  // Start the deletions last, because nothing can be created in a terminating namespace.
   for (const object of [...others, ...namespaces]) {
     const { name = "", namespace, deletionTimestamp, finalizers = [] } = object.metadata ?? {};
     if (!deletionTimestamp) continue;
@@ -169,9 +157,8 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
         `${object.kind} ${name} has a deletionTimestamp, so it would be gone: add metadata.finalizers`,
       );
     }
-    objects.delete(findServed(directory.keyOf(object), object), name, { namespace });
+    writer.delete(getResource(object), name, { namespace });
   }
-  return connection;
 }
 
 function handleAccessReview(review: KubernetesObject, can: NonNullable<FakeClusterOptions["can"]>): KubernetesObject {
@@ -191,6 +178,6 @@ function handleAccessReview(review: KubernetesObject, can: NonNullable<FakeClust
   return { ...review, status: { allowed } };
 }
 
-async function* versioned(events: AsyncIterable<WatchEvent>, apiVersion: string): AsyncIterable<WatchEvent> {
+async function* withApiVersion(events: AsyncIterable<WatchEvent>, apiVersion: string): AsyncIterable<WatchEvent> {
   for await (const event of events) yield { ...event, object: { ...event.object, apiVersion } };
 }

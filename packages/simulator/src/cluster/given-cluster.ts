@@ -1,11 +1,12 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { createObjectStore } from "./object-store.ts";
-import { createReads, getKey, type ReadResource, setApiVersion } from "./reads.ts";
+import { createReads, getKey, type ReadResource, withApiVersion } from "./reads.ts";
 import { isNamespaced } from "./served-resources.ts";
 
 /**
- * A simulated cluster in memory for `gatewright review`. Plugins can read its objects, but cannot change them.
+ * A read-only, in-memory cluster with the objects that the user has given to `gatewright review`. These may be only
+ * part of the real cluster, so a read that they can't answer fails, and is recorded as missing.
  * @internal
  */
 export interface GivenCluster {
@@ -16,8 +17,10 @@ export interface GivenCluster {
   remove(resource: string, object: KubernetesObject): void;
   /** Returns whether all objects of a resource are given. */
   isComplete(resource: string): boolean;
-  /** Declares that all objects of a resource are given, in all namespaces or in one. */
-  setComplete(resource: string | undefined, namespace?: string): void;
+  /** Declares that all objects of a resource are given. */
+  setComplete(resource: string): void;
+  /** Declares that all objects in a namespace are given. */
+  setNamespaceComplete(namespace: string): void;
   /** Declares that an API version has only these resources, such as `widgets`. Its other resources have no objects. */
   setServed(apiVersion: string, names: readonly string[]): void;
   /** Returns the missing resources that plugins tried to read since the last call, by plugin. */
@@ -32,86 +35,124 @@ export interface GivenCluster {
  * @internal
  */
 export function createGivenCluster(username: string, namespace: string, isNew = false): GivenCluster {
-  const store = createObjectStore();
-  // An object can be given in several versions, whose fields differ.
-  const versions = createObjectStore();
-  const find = (resource: string, { metadata }: KubernetesObject) =>
-    versions.get(resource, metadata?.name, metadata?.namespace);
-  const reads = createReads(store, (object, resource) => {
-    const { name, namespace } = object.metadata;
-    return versions.get(getKey(resource), name, namespace) ?? setApiVersion(object, resource);
-  });
-  const complete = new Set<string>();
-  const removed = new Set<string>();
-  let missing = new Map<string, Set<string>>();
-  const toKey = (resource: string, name = "", within = "") => `${resource} ${within}/${name}`;
-  const served = new Map<string, readonly string[]>();
-  const isNotServed = (resource: string) => {
-    const slash = resource.lastIndexOf("/");
-    return served.get(resource.slice(0, slash))?.includes(resource.slice(slash + 1)) === false;
-  };
-  const isComplete = (resource: string, within?: string) =>
-    isNew || isNotServed(resource) || complete.has(resource) || (within !== undefined && complete.has(`/${within}`));
-  const notGiven = (resource: string, plugin = ""): ClusterError => {
-    missing.set(plugin, (missing.get(plugin) ?? new Set()).add(resource));
-    // The object may exist in the real cluster, so reporting "not found" could be wrong.
-    return new ClusterError(`${resource} were not provided`, { status: 0, reason: "Unreachable" });
-  };
-  const reject = () => Promise.reject(new Error("gatewright review is read-only"));
-  return {
-    find,
-    put(resource, object) {
-      // With `generateName`, an object has no name yet, so plugins cannot know it.
-      if (object.metadata?.name === undefined) return;
-      store.put(toResource(resource).id, object);
-      versions.put(resource, object);
-      removed.delete(toKey(resource, object.metadata?.name, object.metadata?.namespace));
-    },
-    remove(resource, object) {
-      if (object.metadata?.name === undefined) return;
-      store.remove(toResource(resource).id, object);
-      versions.remove(resource, object);
-      removed.add(toKey(resource, object.metadata?.name, object.metadata?.namespace));
-    },
-    isComplete,
-    setComplete: (resource, within) => void complete.add(resource ?? `/${within}`),
-    setServed: (apiVersion, names) => void served.set(apiVersion, names),
-    takeMissing() {
-      const taken = missing;
-      missing = new Map();
-      return taken;
-    },
-    connection: {
+  return new PartialCluster(username, namespace, isNew);
+}
+
+class PartialCluster implements GivenCluster {
+  readonly connection: ClusterConnection;
+  readonly #isNew: boolean;
+  readonly #store = createObjectStore();
+  /** The same objects by API version, because an object can be given in several versions with different fields. */
+  readonly #versions = createObjectStore();
+  readonly #reads = createReads(
+    this.#store,
+    (object, resource) => this.find(getKey(resource), object) ?? withApiVersion(object, resource),
+  );
+  readonly #completeResources = new Set<string>();
+  readonly #completeNamespaces = new Set<string>();
+  readonly #removed = new Set<string>();
+  /** Resource names by API version. */
+  readonly #served = new Map<string, readonly string[]>();
+  #missing = new Map<string, Set<string>>();
+
+  constructor(username: string, namespace: string, isNew: boolean) {
+    this.#isNew = isNew;
+    this.connection = this.#connect(username, namespace);
+  }
+
+  find(resource: string, { metadata }: KubernetesObject): KubernetesObject | undefined {
+    return this.#versions.get(resource, metadata?.name, metadata?.namespace);
+  }
+
+  put(resource: string, object: KubernetesObject): void {
+    // Skip an object that has only `generateName`, because plugins can't know its name.
+    if (object.metadata?.name === undefined) return;
+    this.#store.put(toResource(resource).id, object);
+    this.#versions.put(resource, object);
+    this.#removed.delete(toObjectKey(resource, object.metadata.name, object.metadata.namespace));
+  }
+
+  remove(resource: string, object: KubernetesObject): void {
+    if (object.metadata?.name === undefined) return;
+    this.#store.remove(toResource(resource).id, object);
+    this.#versions.remove(resource, object);
+    this.#removed.add(toObjectKey(resource, object.metadata.name, object.metadata.namespace));
+  }
+
+  isComplete(resource: string, namespace?: string): boolean {
+    if (this.#isNew || this.#isNotServed(resource) || this.#completeResources.has(resource)) return true;
+    return namespace !== undefined && this.#completeNamespaces.has(namespace);
+  }
+
+  setComplete(resource: string): void {
+    this.#completeResources.add(resource);
+  }
+
+  setNamespaceComplete(namespace: string): void {
+    this.#completeNamespaces.add(namespace);
+  }
+
+  setServed(apiVersion: string, names: readonly string[]): void {
+    this.#served.set(apiVersion, names);
+  }
+
+  takeMissing(): ReadonlyMap<string, ReadonlySet<string>> {
+    const missing = this.#missing;
+    this.#missing = new Map();
+    return missing;
+  }
+
+  #connect(username: string, serverNamespace: string): ClusterConnection {
+    const reject = () => Promise.reject(new Error("gatewright review is read-only"));
+    return {
       url: "https://given.invalid",
-      namespace,
+      namespace: serverNamespace,
       username: async () => username,
-      listResources: async (apiVersion) => served.get(apiVersion) ?? [],
-      async get(resource, name, { namespace: within, plugin } = {}) {
-        if (isNotServed(resource)) return undefined;
-        const found = reads.get(toResource(resource), name, within);
-        if (isComplete(resource, within) || versions.get(resource, name, within) !== undefined) return found;
-        if (removed.has(toKey(resource, name, within))) return undefined;
-        throw notGiven(resource, plugin);
+      listResources: async (apiVersion) => this.#served.get(apiVersion) ?? [],
+      get: async (resource, name, { namespace, plugin } = {}) => {
+        if (this.#isNotServed(resource)) return undefined;
+        const found = this.#reads.get(toResource(resource), name, namespace);
+        const isGiven = this.#versions.get(resource, name, namespace) !== undefined;
+        if (isGiven || this.isComplete(resource, namespace)) return found;
+        if (this.#removed.has(toObjectKey(resource, name, namespace))) return undefined;
+        throw this.#recordMissing(resource, plugin);
       },
-      async list(resource, { namespace: within, name, labelSelector, plugin, signal } = {}) {
-        // Without a filled cache, the server asks this connection for each read.
+      list: async (resource, { namespace, name, labelSelector, plugin, signal } = {}) => {
+        // Never answer the cache's own list, so that it stays unfilled and every read reaches this connection.
         if (plugin === undefined) return untilAborted(signal);
-        if (!isComplete(resource, within)) throw notGiven(resource, plugin);
-        const items = isNotServed(resource)
+        if (!this.isComplete(resource, namespace)) throw this.#recordMissing(resource, plugin);
+        const items = this.#isNotServed(resource)
           ? []
-          : reads.list(toResource(resource), { namespace: within, name, labelSelector });
+          : this.#reads.list(toResource(resource), { namespace, name, labelSelector });
         return { items, resourceVersion: "1" };
       },
       watch: (_resource, { signal }) => untilAborted(signal),
-      // Only a cluster can answer `context.can`.
+      // Report access reviews as missing, because only a real cluster can answer `context.can`.
       create: (resource, _object, { plugin }) =>
-        resource === ACCESS_REVIEWS ? Promise.reject(notGiven(resource, plugin)) : reject(),
+        resource === ACCESS_REVIEWS ? Promise.reject(this.#recordMissing(resource, plugin)) : reject(),
       update: reject,
       apply: reject,
       delete: reject,
       close: async () => {},
-    },
-  };
+    };
+  }
+
+  #isNotServed(resource: string): boolean {
+    const slash = resource.lastIndexOf("/");
+    const names = this.#served.get(resource.slice(0, slash));
+    return names !== undefined && !names.includes(resource.slice(slash + 1));
+  }
+
+  /** Records that a plugin needs a resource that isn't given, and returns the error for its read. */
+  #recordMissing(resource: string, plugin = ""): ClusterError {
+    this.#missing.set(plugin, (this.#missing.get(plugin) ?? new Set()).add(resource));
+    // The object may exist in the real cluster, so reporting "not found" could be wrong.
+    return new ClusterError(`${resource} were not provided`, { status: 0, reason: "Unreachable" });
+  }
+}
+
+function toObjectKey(resource: string, name: string, namespace = ""): string {
+  return `${resource} ${namespace}/${name}`;
 }
 
 /** Unlike a fake cluster, this one accepts all resources, because their definitions can be missing. */
@@ -121,7 +162,7 @@ function toResource(key: string): ReadResource {
   return { id: `${group}/${resource}`, apiVersion, namespaced: isNamespaced(group, resource) };
 }
 
-/** Splits the key of a whole resource. Unlike `parseResourceKey`, it accepts each version, also one without a number. */
+/** Splits a key without a subresource. Unlike `parseResourceKey`, it accepts any version name. */
 export function splitResourceKey(key: string): { group: string; version: string; resource: string } {
   const [resource = "", version = "", group = ""] = key.split("/").toReversed();
   return { group, version, resource };

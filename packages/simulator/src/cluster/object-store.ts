@@ -8,7 +8,7 @@ export interface Selection {
   readonly labelSelector?: string | undefined;
 }
 
-/** The objects of a cluster in memory, by resource. It checks nothing, as etcd. Returned objects are frozen copies. */
+/** Stores objects in memory, by resource. Like etcd, it doesn't validate them. Returned objects are frozen copies. */
 export interface ObjectStore {
   get(resource: string, name: string | undefined, namespace: string | undefined): KubernetesObject | undefined;
   list(resource: string, selection?: Selection): readonly KubernetesObject[];
@@ -34,7 +34,7 @@ export function createObjectStore(): ObjectStore {
   };
 }
 
-/** Copies a JSON value. Unlike `structuredClone`, it returns objects of the realm in which Jest runs a test. */
+/** Deep-copies a JSON value. Avoids `structuredClone`, whose results belong to another realm under Jest. */
 export function copyJson<T>(value: T): T {
   return value === undefined ? value : (JSON.parse(JSON.stringify(value)) as T);
 }

@@ -1,4 +1,4 @@
-/** Serves the reads of all clusters in memory, so that a plugin finds the same objects in a test and in a tool. */
+/** Implements `get` and `list` for both in-memory clusters, so that plugins see the same results in tests and tools. */
 import type { KubernetesObject } from "@gatewright/core";
 import { notServed } from "./errors.ts";
 import type { ObjectStore, Selection } from "./object-store.ts";
@@ -18,9 +18,9 @@ export const getKey = ({ id, apiVersion }: ReadResource) => `${apiVersion}${id.s
 /** Returns an object in another version of its resource. */
 type Convert = (object: KubernetesObject, resource: ReadResource) => KubernetesObject;
 
-export const setApiVersion: Convert = (object, { apiVersion }) => ({ ...object, apiVersion });
+export const withApiVersion: Convert = (object, { apiVersion }) => ({ ...object, apiVersion });
 
-export function createReads(store: ObjectStore, convert = setApiVersion) {
+export function createReads(store: ObjectStore, convert = withApiVersion) {
   const inVersion: Convert = (object, resource) =>
     object.apiVersion === resource.apiVersion ? object : convert(object, resource);
   return {

@@ -1,7 +1,7 @@
 import { builtinResources, type KubernetesObject } from "@gatewright/core";
 import { getPlural, parseResourceKey } from "@gatewright/core/k8s";
 import { badRequest, notServed, formatResource } from "./errors.ts";
-import type { ReadResource } from "./reads.ts";
+import { findScopeIssue, type ReadResource } from "./reads.ts";
 
 /** The definition of a custom resource in a fake Kubernetes cluster. */
 export interface FakeCustomResource {
@@ -18,56 +18,67 @@ export interface FakeResource extends ReadResource {
   readonly subresource: string | undefined;
 }
 
-/**
- * Creates an index of the resources in a fake Kubernetes cluster: all built-in resources, and the resources in
- * `custom`.
- */
-export function createDirectory(custom: Readonly<Record<string, FakeCustomResource>>) {
-  return {
-    /** @throws ClusterError 404 for a resource that is not served */
-    find(key: string): FakeResource {
-      const parts = parseResourceKey(key);
-      if (parts === undefined) throw new TypeError(`"${key}" is not a resource: write it like "v1/configmaps"`);
-      const { group, version, resource, subresource } = parts;
-      const apiVersion = group === "" ? version : `${group}/${version}`;
-      const own = custom[`${apiVersion}/${resource}`];
-      const namespaced = own ? (own.namespaced ?? true) : isNamespaced(group, resource);
-      if (namespaced === undefined) {
-        const plural = getPlural(resource);
-        throw notServed(
-          isNamespaced(group, plural) === undefined
-            ? `${key} is not a built-in resource: add it to createFakeCluster({ customResources })`
-            : `did you mean "${apiVersion}/${plural}"?`,
-        );
-      }
-      const groupResource = formatResource(group, resource);
-      return { id: `${group}/${resource}`, apiVersion, groupResource, namespaced, subresource };
-    },
-    /** Returns the names of all resources in an API version, such as `deployments` and `deployments/scale`. */
-    list(apiVersion: string): string[] {
-      const builtin = builtinResources
-        .filter(({ group, versions }) =>
-          versions.some((version) => [group, version].filter(Boolean).join("/") === apiVersion),
-        )
-        .flatMap(({ resource, subresources }) => [
-          resource,
-          ...subresources.map((subresource) => `${resource}/${subresource}`),
-        ]);
-      const prefix = `${apiVersion}/`;
-      const own = Object.keys(custom).filter((key) => key.startsWith(prefix));
-      return [...builtin, ...own.map((key) => key.slice(prefix.length))];
-    },
-    /** Returns the key of an object's resource, such as `apps/v1/deployments`. */
-    keyOf({ apiVersion, kind }: KubernetesObject): string {
-      if (apiVersion === undefined || kind === undefined) {
-        throw badRequest("an object needs apiVersion and kind");
-      }
-      const own = Object.entries(custom).find(
-        ([key, definition]) => definition.kind === kind && key.startsWith(`${apiVersion}/`),
+/** The resources that a fake cluster serves: all built-in resources, and the given custom resources. */
+export class ResourceIndex {
+  readonly #custom: Readonly<Record<string, FakeCustomResource>>;
+
+  constructor(customResources: Readonly<Record<string, FakeCustomResource>>) {
+    this.#custom = customResources;
+  }
+
+  /** @throws ClusterError 404 for a resource that is not served */
+  get(key: string): FakeResource {
+    const parts = parseResourceKey(key);
+    if (parts === undefined) throw new TypeError(`"${key}" is not a resource: write it like "v1/configmaps"`);
+    const { group, version, resource, subresource } = parts;
+    const apiVersion = group === "" ? version : `${group}/${version}`;
+    const definition = this.#custom[`${apiVersion}/${resource}`];
+    const namespaced = definition ? (definition.namespaced ?? true) : isNamespaced(group, resource);
+    if (namespaced === undefined) {
+      const plural = getPlural(resource);
+      throw notServed(
+        isNamespaced(group, plural) === undefined
+          ? `${key} is not a built-in resource: add it to createFakeCluster({ customResources })`
+          : `did you mean "${apiVersion}/${plural}"?`,
       );
-      return own?.[0] ?? `${apiVersion}/${getPlural(kind)}`;
-    },
-  };
+    }
+    const groupResource = formatResource(group, resource);
+    return { id: `${group}/${resource}`, apiVersion, groupResource, namespaced, subresource };
+  }
+
+  /** Like `get`, but also throws a 404 if the namespace doesn't fit the resource's scope. */
+  getInScope(key: string, namespace: string | undefined): FakeResource {
+    const served = this.get(key);
+    const issue = findScopeIssue(served, namespace);
+    if (issue !== undefined) throw notServed(issue);
+    return served;
+  }
+
+  /** Returns the names of all resources in an API version, such as `deployments` and `deployments/scale`. */
+  list(apiVersion: string): string[] {
+    const builtin = builtinResources
+      .filter(({ group, versions }) =>
+        versions.some((version) => [group, version].filter(Boolean).join("/") === apiVersion),
+      )
+      .flatMap(({ resource, subresources }) => [
+        resource,
+        ...subresources.map((subresource) => `${resource}/${subresource}`),
+      ]);
+    const prefix = `${apiVersion}/`;
+    const customKeys = Object.keys(this.#custom).filter((key) => key.startsWith(prefix));
+    return [...builtin, ...customKeys.map((key) => key.slice(prefix.length))];
+  }
+
+  /** Returns the key of an object's resource, such as `apps/v1/deployments`. */
+  keyOf({ apiVersion, kind }: KubernetesObject): string {
+    if (apiVersion === undefined || kind === undefined) {
+      throw badRequest("an object needs apiVersion and kind");
+    }
+    const customKey = Object.keys(this.#custom).find(
+      (key) => key.startsWith(`${apiVersion}/`) && this.#custom[key]?.kind === kind,
+    );
+    return customKey ?? `${apiVersion}/${getPlural(kind)}`;
+  }
 }
 
 /** Returns undefined for a resource that is not built in. */

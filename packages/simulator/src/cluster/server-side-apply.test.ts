@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
-import { applied } from "./server-side-apply.ts";
+import { mergeApplied } from "./server-side-apply.ts";
 
-describe("applied", () => {
+describe("mergeApplied", () => {
   it("adds and removes keys such as constructor", () => {
     fc.assert(
       fc.property(fc.constantFrom(...Object.getOwnPropertyNames(Object.prototype)), (key) => {
         const [withKey, withoutKey] = [{ data: { a: "1", [key]: "2" } }, { data: { a: "1" } }];
-        expect(applied(withoutKey, withoutKey, withKey)).to.deep.equal(withKey);
-        expect(applied(withKey, withKey, withoutKey)).to.deep.equal(withoutKey);
+        expect(mergeApplied(withoutKey, withoutKey, withKey)).to.deep.equal(withKey);
+        expect(mergeApplied(withKey, withKey, withoutKey)).to.deep.equal(withoutKey);
       }),
     );
   });

@@ -3,21 +3,11 @@ import type { WatchEvent, WatchOptions } from "@gatewright/core/cluster";
 import { expired } from "./errors.ts";
 import { copyJson } from "./object-store.ts";
 
-/** Stores the watch events of all objects in a fake Kubernetes cluster. */
-export interface EventLog {
-  /** Returns the newest resourceVersion. */
-  version(): string;
-  /** Creates an event with the next resourceVersion, and sends it to all watches of the resource. */
-  append(resource: string, toEvent: (version: string) => WatchEvent): void;
-  /** Returns the events after `options.resourceVersion`. */
-  watch(resource: string, options: WatchOptions, closing: AbortSignal): AsyncIterable<WatchEvent>;
-}
-
 /**
  * The oldest resourceVersion from which a fake cluster can start a watch.
  * Older versions cause the error 410, as after a compaction of etcd.
  */
-const OLDEST = 1_000;
+const OLDEST_VERSION = 1_000;
 /** Milliseconds between bookmark events in a watch without other events, as in the API server. */
 const BOOKMARK_MS = 60_000;
 
@@ -29,71 +19,80 @@ interface LoggedEvent {
   readonly before: KubernetesObject | undefined;
 }
 
-export function createEventLog(): EventLog {
-  let newest = OLDEST;
-  const events: LoggedEvent[] = [];
-  /** The newest state of each object, by its uid. */
-  const latest = new Map<string | undefined, KubernetesObject>();
-  /** A function for each watch that waits for an event. */
-  const waiting = new Set<() => void>();
-  const waitForEvent = (timeoutMs: number, signal: AbortSignal) =>
-    new Promise<void>((resolve) => {
+/** Stores the watch events of all objects in a fake cluster, and serves watches from them. */
+export class WatchLog {
+  #version = OLDEST_VERSION;
+  readonly #events: LoggedEvent[] = [];
+  /** The latest state of each object, by uid. */
+  readonly #latest = new Map<string | undefined, KubernetesObject>();
+  /** Callbacks that wake the watches that are waiting for an event. */
+  readonly #waiters = new Set<() => void>();
+
+  /** Returns the newest resourceVersion. */
+  version(): string {
+    return String(this.#version);
+  }
+
+  /** Creates an event with the next resourceVersion, and sends it to all watches of the resource. */
+  append(resource: string, toEvent: (version: string) => WatchEvent): void {
+    this.#version++;
+    const event = toEvent(this.version());
+    const uid = event.object.metadata?.uid;
+    this.#events.push({ version: this.#version, resource, event, before: this.#latest.get(uid) });
+    this.#latest.set(uid, event.object);
+    for (const wake of this.#waiters) wake();
+  }
+
+  /** Yields the events after `options.resourceVersion`, until the watch times out or is aborted. */
+  async *watch(resource: string, options: WatchOptions, closing: AbortSignal): AsyncIterable<WatchEvent> {
+    const { namespace, name, labelSelector, resourceVersion, timeoutSeconds, signal } = options;
+    const matches = parseLabelSelector(labelSelector ?? "");
+    const from = Number(resourceVersion);
+    if (from < OLDEST_VERSION) throw expired();
+    const deadline = performance.now() + timeoutSeconds * 1000;
+    let next = this.#events.findIndex(({ version }) => version > from);
+    if (next === -1) next = this.#events.length;
+    for (;;) {
+      for (; next < this.#events.length; next++) {
+        const entry = this.#events[next];
+        if (entry?.resource !== resource) continue;
+        const { metadata } = entry.event.object;
+        if (namespace !== undefined && metadata?.namespace !== namespace) continue;
+        if (name !== undefined && metadata?.name !== name) continue;
+        const event = filterEvent(entry, ({ metadata: { labels } }) => matches(labels));
+        if (event !== undefined) yield copyJson(event);
+      }
+      const waitMs = Math.min(deadline - performance.now(), BOOKMARK_MS);
+      if (waitMs > 0) await this.#waitForEvent(waitMs, AbortSignal.any([signal, closing]));
+      if (signal.aborted) throw signal.reason;
+      if (closing.aborted) throw closing.reason;
+      if (next < this.#events.length) continue;
+      yield bookmark(this.version());
+      if (performance.now() >= deadline) return;
+    }
+  }
+
+  #waitForEvent(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
       const wake = () => {
         clearTimeout(timer);
-        waiting.delete(wake);
+        this.#waiters.delete(wake);
         signal.removeEventListener("abort", wake);
         resolve();
       };
       const timer = setTimeout(wake, timeoutMs);
-      waiting.add(wake);
+      this.#waiters.add(wake);
       signal.addEventListener("abort", wake);
       if (signal.aborted) wake();
     });
-  return {
-    version: () => String(newest),
-    append(resource, toEvent) {
-      newest++;
-      const event = toEvent(String(newest));
-      const uid = event.object.metadata?.uid;
-      events.push({ version: newest, resource, event, before: latest.get(uid) });
-      latest.set(uid, event.object);
-      for (const wake of waiting) wake();
-    },
-    async *watch(resource, options, closing) {
-      const { namespace, name, labelSelector, resourceVersion, timeoutSeconds, signal } = options;
-      const matches = parseLabelSelector(labelSelector ?? "");
-      const from = Number(resourceVersion);
-      if (from < OLDEST) throw expired();
-      const end = performance.now() + timeoutSeconds * 1000;
-      let next = events.findIndex(({ version }) => version > from);
-      if (next === -1) next = events.length;
-      for (;;) {
-        for (; next < events.length; next++) {
-          const entry = events[next];
-          if (entry?.resource !== resource) continue;
-          const { metadata } = entry.event.object;
-          if (namespace !== undefined && metadata?.namespace !== namespace) continue;
-          if (name !== undefined && metadata?.name !== name) continue;
-          const event = select(entry, ({ metadata: { labels } }) => matches(labels));
-          if (event !== undefined) yield copyJson(event);
-        }
-        const left = end - performance.now();
-        if (left > 0) await waitForEvent(Math.min(left, BOOKMARK_MS), AbortSignal.any([signal, closing]));
-        if (signal.aborted) throw signal.reason;
-        if (closing.aborted) throw closing.reason;
-        if (next < events.length) continue;
-        yield bookmark(String(newest));
-        if (performance.now() >= end) return;
-      }
-    },
-  };
+  }
 }
 
 /**
- * Returns the event for a watch that selects only some objects, or undefined if it gets no event. An object that no longer
- * matches is deleted for this watch.
+ * Returns an event as a filtered watch sees it, if at all. An object that starts to match appears as added, and one
+ * that stops matching as deleted.
  */
-function select(
+function filterEvent(
   { event, before }: LoggedEvent,
   matches: (object: KubernetesObject) => boolean,
 ): WatchEvent | undefined {

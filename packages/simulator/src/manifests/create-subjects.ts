@@ -3,9 +3,9 @@ import { createRequest, isRecord } from "@gatewright/core/k8s";
 import { decodeReview } from "@gatewright/core/review";
 import type { Interceptor } from "../match/interceptors.ts";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
-import { indexClusterObjects } from "../objects/cluster-objects.ts";
+import { type ClusterObjects, indexClusterObjects } from "../objects/cluster-objects.ts";
 import type { SourceObject } from "../objects/source-object.ts";
-import type { Place } from "./parse-manifests.ts";
+import type { Place } from "./manifest-error.ts";
 import { applyDefaults } from "../review/defaults.ts";
 import { applySchemaDefaults, getVersionSchema } from "../review/schema-defaults.ts";
 import { findManifestIssue } from "./find-manifest-issue.ts";
@@ -58,101 +58,115 @@ export function createSubjects(
   cluster: GivenCluster,
   interceptors: readonly Interceptor[],
 ): Subject[] {
-  const { objects, given, userInfo } = options;
-  const { old, deleted = [], unchanged = [] } = options.changes ?? {};
-  const known = [...deleted, ...unchanged, ...given, ...objects];
-  const index = indexClusterObjects({ objects: known, complete: false });
-  const addDefaults = (object: KubernetesObject, resource: string): KubernetesObject => {
-    const { group, version, resource: plural } = splitResourceKey(resource);
-    const definition = index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
-    return applySchemaDefaults(applyDefaults(object), getVersionSchema(definition, version));
-  };
-  const findResource = createResourceLookup(
-    index,
-    new Set(interceptors.flatMap(({ rules }) => rules.flatMap(({ resources }) => resources))),
+  const { objects, given } = options;
+  const { deleted = [], unchanged = [] } = options.changes ?? {};
+  const index = indexClusterObjects({ objects: [...deleted, ...unchanged, ...given, ...objects], complete: false });
+  const ruleResources = new Set(interceptors.flatMap(({ rules }) => rules.flatMap(({ resources }) => resources)));
+  const context: Context = { ...options, cluster, index, findResource: createResourceLookup(index, ruleResources) };
+
+  for (const source of given) addGivenObject(source, context);
+  for (const source of [...unchanged, ...deleted]) {
+    const { object, resource } = resolveWithDefaults(source, context);
+    if (cluster.find(resource, object) === undefined) cluster.put(resource, object);
+  }
+  const subjects = objects.map((source) =>
+    getPath(source.object, "kind") === "AdmissionReview"
+      ? fromRecordedReview(source, options.userInfo)
+      : fromAppliedManifest(source, context),
   );
-  /** Adds the default namespace to an object if necessary, and finds the API resource of the object. */
-  const place = (source: unknown): { object: KubernetesObject; resource: string } => {
-    const object = source as KubernetesObject;
-    const { resource, isNamespaced } = findResource(object);
-    const { namespace: _, ...metadata } = object.metadata ?? {};
-    // Helm charts often write `namespace: ""`.
-    const namespace = object.metadata?.namespace || options.namespace;
-    const namespaced = { ...object, metadata: isNamespaced ? { ...metadata, namespace } : metadata };
-    return { object: namespaced, resource };
-  };
-  /**
-   * Adds the default namespace and the default values to an object, as the API server does before it stores the object.
-   */
-  const complete = (source: unknown): { object: KubernetesObject; resource: string } => {
-    const { object, resource } = place(source);
-    return { object: addDefaults(object, resource), resource };
-  };
-  for (const { object } of given) {
-    const { apiVersion, kind, metadata } = object as KubernetesObject;
-    if (apiVersion === "v1" && kind === "APIResourceList") {
-      const { groupVersion, resources } = asObject(object);
-      const names = asArray(resources).map((resource) => String(asObject(resource)["name"]));
-      cluster.setServed(String(groupVersion), names);
-      continue;
-    }
-    if (metadata?.name === undefined && kind.endsWith("List")) {
-      cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length), metadata: {} }).resource);
-      continue;
-    }
-    const { object: stored, resource } = complete(object);
-    cluster.put(resource, stored);
-    cluster.setComplete(resource);
-  }
-  for (const { object } of [...unchanged, ...deleted]) {
-    const { object: stored, resource } = complete(object);
-    if (cluster.find(resource, stored) === undefined) cluster.put(resource, stored);
-  }
-  const subjects = objects.map((source): Subject => {
-    if (asObject(source.object)["kind"] === "AdmissionReview") {
-      return fromRecordedReview(source, userInfo);
-    }
-    const { object: placed, resource } = place(source.object);
-    const applied = withoutSystemFields(placed);
-    const stored = cluster.find(resource, applied);
-    const before = old?.get(source);
-    const oldObject = stored ?? (before === undefined ? null : complete(before.object).object);
-    // A stored value has priority over a default.
-    const merged = stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
-    const object = addDefaults(merged, resource);
-    const request = createRequest({
-      operation: oldObject === null ? "CREATE" : "UPDATE",
-      resource: splitResourceKey(resource),
-      object,
-      oldObject,
-      userInfo: userInfo ?? ADMINISTRATOR,
-    });
-    const placeOf = (pointer: string) => getPlace(source, pointer);
-    const found = findManifestIssue(merged);
-    const validationError = found && reject(found.message, placeOf(toPointer(found.field)));
-    return { request, resource, validationError, invalidField: found?.field, placeOf };
-  });
-  const deletions = deleted.map((source): Subject => {
-    const { object, resource } = complete(source.object);
-    const oldObject = cluster.find(resource, object) ?? object;
-    const request = createRequest({
-      operation: "DELETE",
-      resource: splitResourceKey(resource),
-      object: null,
-      oldObject,
-      userInfo: userInfo ?? ADMINISTRATOR,
-    });
-    return { request, resource, placeOf: (pointer) => getPlace(source, pointer) };
-  });
+  const deletions = deleted.map((source) => fromDeletedManifest(source, context));
   for (const { request, resource } of subjects) {
     if (resource === undefined || request.object === null) continue;
     cluster.put(resource, request.object as unknown as KubernetesObject);
     // A new namespace contains only the objects under review.
-    if (resource === "v1/namespaces" && request.operation === "CREATE") {
-      cluster.setComplete(undefined, request.name);
+    if (resource === "v1/namespaces" && request.operation === "CREATE" && request.name !== undefined) {
+      cluster.setNamespaceComplete(request.name);
     }
   }
   return [...subjects, ...deletions];
+}
+
+interface Context extends SubjectOptions {
+  readonly cluster: GivenCluster;
+  /** All known objects, for looking up CustomResourceDefinitions. */
+  readonly index: ClusterObjects;
+  readonly findResource: ReturnType<typeof createResourceLookup>;
+}
+
+interface ResolvedObject {
+  readonly object: KubernetesObject;
+  readonly resource: string;
+}
+
+/** Adds a document from `--objects` to the cluster: a discovery result, an empty list, or an object. */
+function addGivenObject(source: SourceObject, context: Context): void {
+  const { cluster, findResource } = context;
+  const { apiVersion, kind, metadata } = source.object as KubernetesObject;
+  if (apiVersion === "v1" && kind === "APIResourceList") {
+    const { groupVersion, resources } = asObject(source.object);
+    const names = asArray(resources).map((resource) => String(asObject(resource)["name"]));
+    cluster.setServed(String(groupVersion), names);
+  } else if (metadata?.name === undefined && kind.endsWith("List")) {
+    cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length), metadata: {} }).resource);
+  } else {
+    const { object, resource } = resolveWithDefaults(source, context);
+    cluster.put(resource, object);
+    cluster.setComplete(resource);
+  }
+}
+
+function fromAppliedManifest(source: SourceObject, context: Context): Subject {
+  const { object: manifest, resource } = resolveObject(source, context);
+  const applied = withoutSystemFields(manifest);
+  const stored = context.cluster.find(resource, applied);
+  const before = context.changes?.old.get(source);
+  const oldObject = stored ?? (before === undefined ? null : resolveWithDefaults(before, context).object);
+  // Merge before defaulting, so that stored values take precedence over defaults.
+  const merged = stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
+  const request = createRequest({
+    operation: oldObject === null ? "CREATE" : "UPDATE",
+    resource: splitResourceKey(resource),
+    object: withDefaults(merged, resource, context),
+    oldObject,
+    userInfo: context.userInfo ?? ADMINISTRATOR,
+  });
+  const placeOf = (pointer: string) => getPlace(source, pointer);
+  const issue = findManifestIssue(merged);
+  const validationError = issue && createRejection(issue.message, placeOf(toPointer(issue.field)));
+  return { request, resource, validationError, invalidField: issue?.field, placeOf };
+}
+
+function fromDeletedManifest(source: SourceObject, context: Context): Subject {
+  const { object, resource } = resolveWithDefaults(source, context);
+  const request = createRequest({
+    operation: "DELETE",
+    resource: splitResourceKey(resource),
+    object: null,
+    oldObject: context.cluster.find(resource, object) ?? object,
+    userInfo: context.userInfo ?? ADMINISTRATOR,
+  });
+  return { request, resource, placeOf: (pointer) => getPlace(source, pointer) };
+}
+
+/** Finds an object's API resource, and sets or removes its namespace to fit the resource's scope. */
+function resolveObject(source: SourceObject, context: Context): ResolvedObject {
+  const object = source.object as KubernetesObject;
+  const { resource, isNamespaced } = context.findResource(object);
+  const { namespace: _, ...metadata } = object.metadata ?? {};
+  // Treat `namespace: ""` as unset, because Helm charts often write it.
+  const namespace = object.metadata?.namespace || context.namespace;
+  return { object: { ...object, metadata: isNamespaced ? { ...metadata, namespace } : metadata }, resource };
+}
+
+function resolveWithDefaults(source: SourceObject, context: Context): ResolvedObject {
+  const { object, resource } = resolveObject(source, context);
+  return { object: withDefaults(object, resource, context), resource };
+}
+
+function withDefaults(object: KubernetesObject, resource: string, { index }: Context): KubernetesObject {
+  const { group, version, resource: plural } = splitResourceKey(resource);
+  const definition = index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
+  return applySchemaDefaults(applyDefaults(object), getVersionSchema(definition, version));
 }
 
 /** Returns a manifest without the metadata that only the API server writes. Exported objects have such fields. */
@@ -167,7 +181,7 @@ function getPlace({ file = "", placeOf }: SourceObject, pointer: string): Place 
 }
 
 /** Returns the message for an object that the API server rejects without a webhook. */
-function reject(message: string, place: Place): ReviewMessage {
+function createRejection(message: string, place: Place): ReviewMessage {
   return { kind: "denial", plugin: "kube-apiserver", enforcement: "enforce", message, place };
 }
 
@@ -191,7 +205,7 @@ function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined
         userInfo: ADMINISTRATOR,
       }),
       resource: undefined,
-      validationError: { ...reject(message, getPlace(source, "")), kind: "unknown" },
+      validationError: { ...createRejection(message, getPlace(source, "")), kind: "unknown" },
       placeOf: (pointer) => getPlace(source, pointer),
     };
   }

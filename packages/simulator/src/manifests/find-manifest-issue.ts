@@ -12,7 +12,7 @@ interface ManifestIssue {
 
 export function findManifestIssue(object: KubernetesObject): ManifestIssue | undefined {
   const { apiVersion, kind } = object;
-  const removal = findRemoval(object);
+  const removal = describeRemovedVersion(object);
   if (removal !== undefined) return { field: "apiVersion", message: removal };
   const type = `${apiVersion} ${kind}`;
   const known = Object.keys(OBJECTS).find((knownType) => knownType.toLowerCase() === type.toLowerCase());
@@ -33,41 +33,40 @@ const POD_LISTS = [...CONTAINERS, "volumes", "tolerations", "imagePullSecrets"];
 const CONTAINER_LISTS = ["command", "args", "env", "envFrom", "ports", "volumeMounts"];
 
 function findPodSpecIssue(spec: Record<string, unknown>, path: string): ManifestIssue | undefined {
-  const reject = (name: string, problem: string) => ({
+  const toIssue = (name: string, problem: string) => ({
     field: `${path}.${name}`,
     message: `${path}.${name} ${problem}`,
   });
   const findNonList = (parent: Record<string, unknown>, names: readonly string[]) =>
     names.find((name) => !Array.isArray(parent[name] ?? []));
-  const ofPod = findNonList(spec, POD_LISTS);
-  if (ofPod !== undefined) return reject(ofPod, "must be a list");
-  if (asArray(spec["containers"]).length === 0) return reject("containers", "is required");
+  const podField = findNonList(spec, POD_LISTS);
+  if (podField !== undefined) return toIssue(podField, "must be a list");
+  if (asArray(spec["containers"]).length === 0) return toIssue("containers", "is required");
   for (const list of CONTAINERS) {
     for (const [index, container] of asArray(spec[list]).entries()) {
-      if (!isRecord(container)) return reject(`${list}[${index}]`, "must be a map");
+      if (!isRecord(container)) return toIssue(`${list}[${index}]`, "must be a map");
       const name = findNonList(container, CONTAINER_LISTS);
-      if (name !== undefined) return reject(`${list}[${index}].${name}`, "must be a list");
+      if (name !== undefined) return toIssue(`${list}[${index}].${name}`, "must be a list");
     }
   }
   return undefined;
 }
 
 /**
- * Returns an error if Kubernetes does not serve the version of a built-in resource any more, such as
+ * Returns an error message if Kubernetes no longer serves this version of a built-in resource, such as
  * `extensions/v1beta1/ingresses`.
  */
-function findRemoval({ apiVersion, kind }: KubernetesObject): string | undefined {
+function describeRemovedVersion({ apiVersion, kind }: KubernetesObject): string | undefined {
   const [version = "", group = ""] = apiVersion.split("/").toReversed();
   const isBuiltin = builtinResources.some((resource) => resource.group === group);
   if (!isBuiltin && group !== "extensions") return undefined;
   const plural = getPlural(kind);
-  const served = builtinResources
-    .filter(({ resource }) => resource === plural)
-    .toSorted((a, b) => Number(b.group === group) - Number(a.group === group));
+  const served = builtinResources.filter(({ resource }) => resource === plural);
   if (served.some((resource) => resource.group === group && resource.versions.includes(version))) return undefined;
-  const [next] = served;
-  // Some distributions serve more resources, such as `v1/templates`.
-  if (next === undefined && !version.includes("beta")) return undefined;
-  const hint = next === undefined ? "" : `: use ${[next.group, next.versions[0]].filter(Boolean).join("/")}`;
+  const replacement = served.find((resource) => resource.group === group) ?? served[0];
+  // Accept an unknown kind outside beta versions, because some distributions add resources such as `v1/templates`.
+  if (replacement === undefined && !version.includes("beta")) return undefined;
+  const hint =
+    replacement === undefined ? "" : `: use ${[replacement.group, replacement.versions[0]].filter(Boolean).join("/")}`;
   return `Kubernetes 1.36 has no ${kind} in ${apiVersion}${hint}`;
 }

@@ -1,6 +1,7 @@
 import { Document, isScalar, visit } from "yaml";
 
-// `0o17` is a number in YAML 1.2 and in Go, but text in YAML 1.1. The library quotes by the rules of 1.1.
+// Strings such as `0o17` need explicit quotes. The library quotes by YAML 1.1 rules, but YAML 1.2 and Go would read
+// them as numbers.
 const OCTAL = /^[-+]?0o[0-7_]+$/;
 
 /**

@@ -1,7 +1,8 @@
 /** Turns YAML manifests into admission requests, and the results into messages with a line and a column. */
 export { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
-export { type FileError, ManifestError, parseManifests, type Place } from "./parse-manifests.ts";
+export { type FileError, ManifestError, type Place } from "./manifest-error.ts";
+export { parseManifests } from "./parse-manifests.ts";
 export type { Changes, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
 export { type OfflineReview, reviewSubject, sortSubjects, type SubjectReview } from "./review-subject.ts";
-export { formatPatch, isUndecided, toDiff, toMessages, toPointer } from "./to-messages.ts";
+export { formatPatch, isUndecided, type MessageOptions, toDiff, toMessages, toPointer } from "./to-messages.ts";
 export { formatYaml } from "./format-yaml.ts";

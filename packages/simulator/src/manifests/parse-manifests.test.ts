@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { type ManifestError, parseManifests } from "./parse-manifests.ts";
+import type { ManifestError } from "./manifest-error.ts";
+import { parseManifests } from "./parse-manifests.ts";
 
 /** The values that kubectl reads from scalars without quotes. */
 const scalars: readonly [value: unknown, ...scalars: string[]][] = [

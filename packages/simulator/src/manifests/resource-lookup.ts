@@ -13,9 +13,9 @@ export interface ObjectResource {
  * Returns a function that finds the API resource of an object, such as `apps/v1/deployments`. For custom resources, the
  * function uses the CustomResourceDefinitions in `objects`.
  *
- * @param ruled - the names of resources in the rules of plugins, such as `deployments`
+ * @param ruleResources - the names of resources in the rules of plugins, such as `deployments`
  */
-export function createResourceLookup(objects: ClusterObjects, ruled: ReadonlySet<string>) {
+export function createResourceLookup(objects: ClusterObjects, ruleResources: ReadonlySet<string>) {
   const plurals = new Map(
     objects.all("CustomResourceDefinition").map(({ object }) => {
       const getText = (...path: string[]) => asString(getPath(object, "spec", ...path));
@@ -24,14 +24,15 @@ export function createResourceLookup(objects: ClusterObjects, ruled: ReadonlySet
   );
   return ({ apiVersion, kind, metadata }: KubernetesObject): ObjectResource => {
     const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
-    // Some kinds have the name of their resource, such as `Redis`.
+    // Without a CRD, prefer a resource in the rules that is spelled like the kind, as with `Redis`, to a guessed
+    // plural.
     const name = kind.toLowerCase();
-    const plural = plurals.get(`${group}/${kind}`) ?? (ruled.has(name) ? name : getPlural(kind));
-    // An unknown kind is namespaced, unless its name is like `ClusterIssuer`.
-    const isUsual = Boolean(metadata?.namespace) || !/^Cluster[A-Z]/.test(kind);
+    const plural = plurals.get(`${group}/${kind}`) ?? (ruleResources.has(name) ? name : getPlural(kind));
+    // Assume that an unknown kind is namespaced, unless it has no namespace and a name like `ClusterIssuer`.
+    const looksNamespaced = Boolean(metadata?.namespace) || !/^Cluster[A-Z]/.test(kind);
     return {
       resource: `${apiVersion}/${plural}`,
-      isNamespaced: objects.resource(group, plural)?.namespaced ?? isUsual,
+      isNamespaced: objects.resource(group, plural)?.namespaced ?? looksNamespaced,
     };
   };
 }

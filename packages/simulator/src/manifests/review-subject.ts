@@ -30,8 +30,11 @@ export async function reviewSubject(
   cluster: GivenCluster,
 ): Promise<SubjectReview> {
   const { object, oldObject } = request as { [K in "object" | "oldObject"]: KubernetesObject };
-  if (resource !== undefined && oldObject === null) cluster.remove(resource, object);
-  else if (resource !== undefined) cluster.put(resource, oldObject);
+  if (resource !== undefined) {
+    // `createSubjects` has stored the new object. Undo that, so that plugins read the state before this request.
+    if (oldObject === null) cluster.remove(resource, object);
+    else cluster.put(resource, oldObject);
+  }
   const result = { ...(await review(request)), missing: cluster.takeMissing() };
   if (resource !== undefined && result.object !== null) {
     cluster.put(resource, result.object as unknown as KubernetesObject);

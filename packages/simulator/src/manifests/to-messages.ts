@@ -4,13 +4,33 @@ import { describeError } from "@gatewright/core/diagnostics";
 import { formatDenial } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import { formatYaml } from "./format-yaml.ts";
-import type { Place } from "./parse-manifests.ts";
+import type { Place } from "./manifest-error.ts";
 import type { ReviewMessage } from "./report.ts";
 import type { WebhookCall } from "../review/review-request.ts";
 
-const DENIES = /^(?:would deny|will deny the Pods): /;
+/** Core's prefix for unenforced denials. It is removed, because each report format has its own wording. */
+const DENIAL_PREFIX = /^(?:would deny|will deny the Pods): /;
 
-type Content = Omit<ReviewMessage, "place">;
+const MAX_LISTED_FIELDS = 3;
+const MAX_LISTED_CHANGES = 5;
+const MAX_VALUE_LENGTH = 60;
+
+/** A webhook call. Recorded calls have no endpoint. */
+type Call = Omit<WebhookCall, "endpoint"> & Partial<Pick<WebhookCall, "endpoint">>;
+
+interface Content extends Omit<ReviewMessage, "place"> {
+  /** Whether the message reports that the plugin failed. */
+  readonly isFailure?: boolean;
+}
+
+/** What `toMessages` needs to know about the plugins. @internal */
+export interface MessageOptions {
+  /** The missing resources that plugins tried to read, by plugin. */
+  readonly missing?: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly getEnforcement?: (plugin: string) => Enforcement;
+  /** Returns advice to append to a plugin's failure messages. */
+  readonly getFailureHint?: (plugin: string) => string | undefined;
+}
 
 /** Returns whether a denial says nothing about the object, for example because a registry is down. @internal */
 export function isUndecided({
@@ -24,14 +44,12 @@ export function isUndecided({
  * Converts the results of all webhooks for one object to messages for the report of `gatewright review`.
  *
  * @param placeOf - returns the position of a JSON pointer within the object
- * @param missing - missing resources that plugins tried to read, by plugin
  * @internal
  */
 export function toMessages(
-  calls: readonly (Omit<WebhookCall, "endpoint"> & Partial<Pick<WebhookCall, "endpoint">>)[],
+  calls: readonly Call[],
   placeOf: (pointer: string) => Place,
-  missing: ReadonlyMap<string, ReadonlySet<string>> = new Map(),
-  getEnforcement: (plugin: string) => Enforcement = () => "enforce",
+  { missing = new Map(), getEnforcement = () => "enforce", getFailureHint }: MessageOptions = {},
 ): ReviewMessage[] {
   const reads = [...missing].map(([plugin, resources]): Content => {
     const message = resources.has(ACCESS_REVIEWS)
@@ -40,8 +58,8 @@ export function toMessages(
     return { kind: "unknown", plugin, enforcement: getEnforcement(plugin), message };
   });
   const contents = calls
-    .flatMap((call) => (call.uncertainty === undefined ? ofCall(call) : ofUncertainCall(call)))
-    // If a plugin could not read a resource, the plugin's error contains no further information.
+    .flatMap((call) => (call.uncertainty === undefined ? describeCall(call) : describeUncertainCall(call)))
+    // Drop the errors of plugins that missed a resource, because `reads` already explains them.
     .filter(({ kind, plugin }) => kind !== "unknown" || !missing.has(plugin));
   for (const { endpoint, lacksConversion, uncertainty } of calls) {
     const enforced = endpoint?.plugins.filter((plugin) => getEnforcement(plugin) === "enforce") ?? [];
@@ -50,53 +68,64 @@ export function toMessages(
     const message = `cannot review this version; ${uncertainty}`;
     contents.push({ kind: "unknown", plugin: enforced.join(", "), enforcement: "enforce", message });
   }
-  // A webhook that is called a second time repeats its messages.
+  // Deduplicate, because a reinvoked webhook repeats its messages.
   const unique = new Map([...contents, ...reads].map((message) => [JSON.stringify(message), message]));
-  return [...unique.values()].map((message) => ({
-    ...message,
-    place: placeOf(toPointer(message.field ?? "")),
-  }));
+  return [...unique.values()].map(({ isFailure, ...content }) => {
+    const hint = isFailure ? getFailureHint?.(content.plugin) : undefined;
+    const message = hint === undefined ? content.message : `${content.message}; ${hint}`;
+    return { ...content, message, place: placeOf(toPointer(content.field ?? "")) };
+  });
 }
 
-function ofCall({ outcome }: Omit<WebhookCall, "endpoint">): Content[] {
+function describeCall({ outcome }: Call): Content[] {
   const { denials, errors, patch, changedBy = [], warnedBy = [], unenforced } = outcome;
-  const enforcement = "enforce";
   return [
-    ...denials.map((denial): Content => {
-      const { plugin, message, field, retryAfterSeconds } = denial;
-      const found = { plugin, enforcement, ...(field !== undefined && { field }) } as const;
-      if (!isUndecided(denial)) return { kind: "denial", ...found, message };
-      const reason = retryAfterSeconds === undefined ? "failed" : "asks to try again later";
-      return { kind: "unknown", ...found, message: `${reason}: ${message}` };
-    }),
-    ...errors.map((error): Content => {
-      return { kind: "unknown", plugin: error.plugin, enforcement, message: getReason(error) };
-    }),
-    ...warnedBy.map((warning): Content => ({ kind: "warning", enforcement, ...warning })),
+    ...denials.map(describeDenial),
+    ...errors.map(describeFailure),
+    ...warnedBy.map((warning): Content => ({ kind: "warning", enforcement: "enforce", ...warning })),
     ...(patch.length > 0 ? [describeChange(changedBy.join(", "), patch)] : []),
-    ...unenforced.map(({ kind, message, error, exception, code = 403, ...rest }): Content => {
-      const until = exception === undefined ? "" : ` (exception until ${exception.until})`;
-      const text = error === undefined ? message.replace(DENIES, "") : getReason(error);
-      if (isUndecided({ code })) return { ...rest, kind: "unknown", message: `failed: ${text}${until}` };
-      return { ...rest, kind: kind === "error" ? "unknown" : kind, message: `${text}${until}` };
-    }),
+    ...unenforced.map(describeUnenforced),
   ];
+}
+
+function describeDenial(denial: Outcome["denials"][number]): Content {
+  const { plugin, message, field, retryAfterSeconds } = denial;
+  const source = { plugin, enforcement: "enforce", ...(field !== undefined && { field }) } as const;
+  if (!isUndecided(denial)) return { kind: "denial", ...source, message };
+  const isFailure = retryAfterSeconds === undefined;
+  const reason = isFailure ? "failed" : "asks to try again later";
+  return { kind: "unknown", ...source, message: `${reason}: ${message}`, isFailure };
+}
+
+function describeFailure(error: PluginError): Content {
+  return {
+    kind: "unknown",
+    plugin: error.plugin,
+    enforcement: "enforce",
+    message: formatFailure(error),
+    isFailure: true,
+  };
+}
+
+function describeUnenforced(finding: Outcome["unenforced"][number]): Content {
+  const { kind, message, error, exception, code = 403, ...rest } = finding;
+  const until = exception === undefined ? "" : ` (exception until ${exception.until})`;
+  const isFailure = error !== undefined;
+  const text = isFailure ? formatFailure(error) : message.replace(DENIAL_PREFIX, "");
+  if (isUndecided({ code })) return { ...rest, kind: "unknown", message: `failed: ${text}${until}`, isFailure: true };
+  return { ...rest, kind: kind === "error" ? "unknown" : kind, message: `${text}${until}`, isFailure };
 }
 
 function describeChange(plugin: string, patch: readonly PatchOperation[]): Content {
   const fields = [...new Set(patch.map(({ path }) => toField(path)))];
   const [field = ""] = fields;
-  const more = fields.length > 3 ? ` and ${fields.length - 3} more fields` : "";
-  const message = `would change ${fields.slice(0, 3).join(", ")}${more}`;
+  const message = `would change ${joinFields(fields, MAX_LISTED_FIELDS)}`;
   return { kind: "change", plugin, enforcement: "enforce", message, field };
 }
 
-/**
- * Marks the denials, errors and changes of a webhook as `unknown`, because it is not certain that the API server calls this
- * webhook.
- */
-function ofUncertainCall(call: Omit<WebhookCall, "endpoint">): Content[] {
-  return ofCall(call)
+/** Reports a webhook's denials, errors and changes as `unknown`, because the API server might not call it. */
+function describeUncertainCall(call: Call): Content[] {
+  return describeCall(call)
     .filter(({ enforcement }) => enforcement === "enforce")
     .map(({ kind, message, ...rest }) => {
       const { field } = rest;
@@ -110,7 +139,7 @@ function ofUncertainCall(call: Omit<WebhookCall, "endpoint">): Content[] {
     });
 }
 
-function getReason({ cause }: PluginError): string {
+function formatFailure({ cause }: PluginError): string {
   return `failed: ${describeError(cause)}`;
 }
 
@@ -120,10 +149,14 @@ export function formatPatch(patch: readonly PatchOperation[]): string {
     const field = toField(operation.path);
     if (!("value" in operation)) return `${field} removed`;
     const value = JSON.stringify(operation.value);
-    return `${field}: ${value.length > 60 ? `${value.slice(0, 60)}…` : value}`;
+    return `${field}: ${value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value}`;
   });
-  const more = changes.length > 5 ? ` and ${changes.length - 5} more fields` : "";
-  return `${changes.slice(0, 5).join(", ")}${more}`;
+  return joinFields(changes, MAX_LISTED_CHANGES);
+}
+
+function joinFields(fields: readonly string[], limit: number): string {
+  const more = fields.length > limit ? ` and ${fields.length - limit} more fields` : "";
+  return `${fields.slice(0, limit).join(", ")}${more}`;
 }
 
 /** Returns the differences between two objects as lines: `- spec.replicas: 1` and `+ spec.replicas: 2`. @internal */

@@ -26,7 +26,7 @@ export function findConversion(
  *
  * @throws ConversionError
  */
-export function convertLike(
+export function convertToVersionOf(
   target: AdmissionObject | null,
   object: AdmissionObject | null,
   conversion: Conversion | undefined,

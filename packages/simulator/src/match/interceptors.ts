@@ -85,12 +85,15 @@ export function parseInterceptors(objects: readonly SourceObject[]): Interceptor
   // The sort is stable, so the webhooks of one configuration stay in their order.
   return interceptors
     .filter(({ name }) => name !== REACHABILITY_WEBHOOK)
-    .toSorted((a, b) => (a.kind === b.kind ? order(a.configuration, b.configuration) : order(a.kind, b.kind)));
+    .toSorted((a, b) =>
+      a.kind === b.kind ? compareNames(a.configuration, b.configuration) : compareNames(a.kind, b.kind),
+    );
 }
 
 /** Compares two names by their character codes, as the API server does. */
-function order(a: string, b: string): number {
-  return a === b ? 0 : a < b ? -1 : 1;
+function compareNames(a: string, b: string): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
 }
 
 /** Parses a webhook, or the `spec` of a ValidatingAdmissionPolicy. */
@@ -113,8 +116,8 @@ function parseInterceptor(
     name: isPolicy ? configuration : (asString(fields["name"]) ?? ""),
     annotations: getLabels(metadata["annotations"]),
     rules: isPolicy
-      ? getRules(constraints["resourceRules"], `${pointer}/matchConstraints/resourceRules`)
-      : getRules(fields["rules"], `${pointer}/rules`),
+      ? parseRules(constraints["resourceRules"], `${pointer}/matchConstraints/resourceRules`)
+      : parseRules(fields["rules"], `${pointer}/rules`),
     failurePolicy: asString(fields["failurePolicy"]) ?? "Fail",
     matchPolicy: asString(constraints["matchPolicy"]) ?? "Equivalent",
     timeoutSeconds: asNumber(fields["timeoutSeconds"]) ?? 10,
@@ -126,11 +129,11 @@ function parseInterceptor(
       expression: asString(getPath(item, "expression")) ?? "",
       pointer: `${pointer}/matchConditions/${index}`,
     })),
-    client: isPolicy ? undefined : getClient(fields["clientConfig"]),
+    client: isPolicy ? undefined : parseClient(fields["clientConfig"]),
   };
 }
 
-function getRules(value: unknown, pointer: string): InterceptorRule[] {
+function parseRules(value: unknown, pointer: string): InterceptorRule[] {
   return asArray(value).map((item, index) => {
     const { apiGroups, apiVersions, resources, operations, scope } = asObject(item);
     return {
@@ -144,7 +147,7 @@ function getRules(value: unknown, pointer: string): InterceptorRule[] {
   });
 }
 
-function getClient(value: unknown): Client {
+function parseClient(value: unknown): Client {
   const { name, namespace, port } = asObject(getPath(value, "service"));
   const hasService = typeof name === "string" && typeof namespace === "string";
   return {

@@ -43,9 +43,9 @@ class Authorizer {
 
 environment.registerType("Authorizer", Authorizer);
 environment.registerVariable("authorizer", "Authorizer");
-// k8s.io/apiserver/pkg/cel/library/authz.go
+// RBAC isn't simulated, so the builder methods ignore their arguments. Source: apiserver/pkg/cel/library/authz.go
 for (const method of ["group", "resource", "subresource", "namespace", "name", "path", "check"]) {
-  environment.registerFunction(`Authorizer.${method}(string): Authorizer`, (of: Authorizer) => of);
+  environment.registerFunction(`Authorizer.${method}(string): Authorizer`, (authorizer: Authorizer) => authorizer);
 }
 environment.registerFunction("Authorizer.allowed(): bool", ({ isAuthorized }: Authorizer) => {
   if (isAuthorized !== undefined) return isAuthorized;
@@ -53,15 +53,16 @@ environment.registerFunction("Authorizer.allowed(): bool", ({ isAuthorized }: Au
 });
 
 /** Matches the parts of a CEL expression that read only known data of an object, such as `object.metadata.name`. */
-const KNOWN_OF_OBJECTS = /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|\s*[!=]= *null)/g;
-const OBJECT = /\b(?:object|oldObject)\b/g;
-/** Matches variables, but not fields of the same name, such as `object.spec.params`. */
-const OF_OBJECTS = /(?<!\.\??)\b(?:object|oldObject|namespaceObject|params|variables)\b/;
+const KNOWN_OBJECT_READS =
+  /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|\s*[!=]= *null)/g;
+const ALL_OBJECT_READS = /\b(?:object|oldObject)\b/g;
+/** Matches the variables that hold objects, but not fields of the same name, such as `object.spec.params`. */
+const OBJECT_VARIABLE = /(?<!\.\??)\b(?:object|oldObject|namespaceObject|params|variables)\b/;
 
 const programs = new Map<string, ReturnType<Environment["parse"]>>();
 
 /** Parses a CEL expression, and caches the result. Throws if the expression is invalid. */
-function compiled(expression: string): ReturnType<Environment["parse"]> {
+function compile(expression: string): ReturnType<Environment["parse"]> {
   let program = programs.get(expression);
   if (program === undefined) {
     program = environment.parse(expression);
@@ -83,7 +84,7 @@ export function evaluateMatchConditions(
   unknown: readonly UnknownData[] = [],
 ): ConditionsResult {
   if (conditions.length === 0) return { answer: "yes" };
-  const needsObjects = conditions.some(({ expression }) => OF_OBJECTS.test(expression));
+  const needsObjects = conditions.some(({ expression }) => OBJECT_VARIABLE.test(expression));
   const variables = getVariables(request, unknown, needsObjects);
   const results = conditions.map((condition) => evaluate(condition, variables, unknown));
   const find = (wanted: string) => results.find(({ answer }) => answer === wanted);
@@ -97,12 +98,13 @@ function evaluate(
   unknown: readonly UnknownData[],
 ): ConditionsResult {
   const maybe = (why: string) => ({ answer: "maybe", reason: `the match condition ${name} ${why}` }) as const;
-  const known = unknown.includes("object") ? KNOWN_OF_OBJECTS : OBJECT;
-  if (OF_OBJECTS.test(withoutStrings(expression).replaceAll(known, ""))) {
+  // Remove the reads that can be evaluated here. Any object variable that remains needs a cluster.
+  const known = unknown.includes("object") ? KNOWN_OBJECT_READS : ALL_OBJECT_READS;
+  if (OBJECT_VARIABLE.test(withoutStrings(expression).replaceAll(known, ""))) {
     return maybe("needs data that only the cluster has");
   }
   try {
-    const result: unknown = compiled(expression)(variables);
+    const result: unknown = compile(expression)(variables);
     if (result === true) return { answer: "yes" };
     if (result !== false) return maybe("does not return a boolean");
     return {
@@ -128,9 +130,10 @@ function withoutStrings(expression: string): string {
 function getVariables(request: AdmissionRequest, unknown: readonly UnknownData[], needsObjects: boolean) {
   const { uid: _, object, oldObject, kind, requestKind = kind, ...fields } = request;
   const isAdministrator = request.userInfo.groups?.includes("system:masters") === true;
+  const isAuthorizationKnown = isAdministrator || !unknown.includes("rbac");
   return {
     request: toCel({ ...fields, ...(!unknown.includes("kind") && { kind, requestKind }) }),
-    authorizer: new Authorizer(isAdministrator || (unknown.includes("rbac") ? undefined : false)),
+    authorizer: new Authorizer(isAuthorizationKnown ? isAdministrator : undefined),
     ...(needsObjects && { object: toCel(object), oldObject: toCel(oldObject) }),
   };
 }

@@ -3,7 +3,7 @@ import { type AnyRule, getAttributes, isExempt, matchesLabels, matchesRule, NAME
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { type LabelMap, type Selector, formatSelector } from "../objects/label-selector.ts";
 import type { Interceptor } from "./interceptors.ts";
-import { convertLike } from "./convert-objects.ts";
+import { convertToVersionOf } from "./convert-objects.ts";
 import { evaluateMatchConditions, type UnknownData } from "./match-conditions.ts";
 
 /** Whether the API server calls a webhook for a request. @internal */
@@ -40,7 +40,7 @@ export type Match =
  *
  * @param objects - for the labels of the namespace, and the versions of the resource
  * @param unknown - the data that can be different in a cluster
- * @param conversion - of the request's resource. Without it, only `apiVersion` changes for another version.
+ * @param conversion - converts the objects for a webhook of another version. By default, only `apiVersion` changes
  * @throws Error if the conversion fails
  * @internal
  */
@@ -51,7 +51,7 @@ export function matchRequest(
   unknown: readonly UnknownData[] = [],
   conversion?: Conversion,
 ): Match {
-  // The order does not change the result. The rules are cheap to check, and exclude most requests.
+  // Check the rules first, because they are cheap and exclude most requests.
   const matched = isExempt(original.resource) ? undefined : matchRules(interceptor, original, objects);
   if (matched === undefined) {
     const resource = [original.resource.resource, original.subResource].filter(Boolean).join("/");
@@ -74,8 +74,8 @@ export function matchRequest(
       ? original
       : {
           ...matched,
-          object: convertLike(matched.object, original.object, conversion, interceptor),
-          oldObject: convertLike(matched.oldObject, original.oldObject, conversion, interceptor),
+          object: convertToVersionOf(matched.object, original.object, conversion, interceptor),
+          oldObject: convertToVersionOf(matched.oldObject, original.oldObject, conversion, interceptor),
         };
   // CEL gets the converted kind and objects, but the resource of the original request.
   const conditions =
@@ -118,11 +118,11 @@ function matchesObjectSelector(selector: Selector, { object, oldObject }: Admiss
 }
 
 /** Events exist in two API groups. */
-const OTHER_EVENTS: Readonly<Record<string, string>> = { "": "events.k8s.io", "events.k8s.io": "" };
+const OTHER_EVENT_GROUP: Readonly<Record<string, string>> = { "": "events.k8s.io", "events.k8s.io": "" };
 
 /**
  * Returns a request in the version that the rules select, or undefined if no rule matches. With `matchPolicy:
- * Equivalent`, a rule for `autoscaling/v2` also matches `autoscaling/v1`. Of the objects, only `apiVersion` is converted.
+ * Equivalent`, a rule for `autoscaling/v2` also matches `autoscaling/v1`. Only `apiVersion` changes in the objects.
  * @internal
  */
 export function matchRules(
@@ -134,22 +134,25 @@ export function matchRules(
   if (rules.some((rule) => matchesRule(rule, attributes))) return request;
   if (matchPolicy === "Exact") return undefined;
   const { group, resource } = attributes;
-  const otherGroup = resource === "events" ? OTHER_EVENTS[group] : undefined;
+  const otherGroup = resource === "events" ? OTHER_EVENT_GROUP[group] : undefined;
   for (const rule of rules) {
-    // An unknown custom resource probably has the versions in the rule.
+    // Assume that an unknown custom resource serves the versions that the rule names.
     const { versions = rule.apiVersions } = objects.resource(group, resource) ?? {};
     const equivalents = versions.map((version) => ({ group, version }));
     if (otherGroup !== undefined) equivalents.push({ group: otherGroup, version: "v1" });
     const selected = equivalents.find((equivalent) => matchesRule(rule, { ...attributes, ...equivalent }));
-    if (selected !== undefined) return convert(request, selected);
+    if (selected !== undefined) return withGroupVersion(request, selected);
   }
   return undefined;
 }
 
-function convert(request: AdmissionRequest, { group, version }: { group: string; version: string }): AdmissionRequest {
+function withGroupVersion(
+  request: AdmissionRequest,
+  { group, version }: { group: string; version: string },
+): AdmissionRequest {
   const { requestKind = request.kind, requestResource = request.resource } = request;
   const converted = { ...request, requestKind, requestResource, resource: { ...request.resource, group, version } };
-  // The object of a subresource such as `scale` has the same kind in all versions.
+  // Keep the kind and objects of a subresource such as `scale`, which are the same in all versions.
   if (request.kind.group !== request.resource.group) return converted;
   const apiVersion = [group, version].filter(Boolean).join("/");
   return {

@@ -14,7 +14,7 @@ export interface NamedObject {
 }
 
 /**
- * Index of the Kubernetes objects that decide about webhooks, such as Namespaces, and of all known API resources.
+ * An index of the objects that affect webhook matching, such as Namespaces, and of all known API resources.
  * @internal
  */
 export interface ClusterObjects {
@@ -44,15 +44,16 @@ export function indexClusterObjects({
 }): ClusterObjects {
   const named = objects.flatMap((sourceObject): NamedObject[] => {
     const object = asObject(sourceObject.object);
-    const [kind, name] = [asString(object["kind"]), asString(getPath(object, "metadata", "name"))];
-    if (kind === undefined || name === undefined || looksBuiltin(object, kind)) return [];
+    const kind = asString(object["kind"]);
+    const name = asString(getPath(object, "metadata", "name"));
+    if (kind === undefined || name === undefined || shadowsBuiltinKind(object, kind)) return [];
     const namespace = asString(getPath(object, "metadata", "namespace")) ?? "";
     return [{ kind, namespace, name, sourceObject, object }];
   });
   const byKind = Map.groupBy(named, ({ kind }) => kind);
   const byName = new Map(named.map((item) => [`${item.kind} ${item.namespace}/${item.name}`, item]));
   const all = (kind: string) => byKind.get(kind) ?? [];
-  const custom = customResources(all("CustomResourceDefinition"));
+  const custom = toServedResources(all("CustomResourceDefinition"));
   const resources = [...custom, ...builtinResources];
   const served = new Map(resources.map((resource) => [`${resource.group}/${resource.resource}`, resource]));
   return {
@@ -71,12 +72,12 @@ export function indexClusterObjects({
 const BUILTIN_PLURALS = new Set(builtinResources.map(({ resource }) => resource));
 
 /** Returns whether an object is a custom resource that could be taken for a built-in one. */
-function looksBuiltin(object: NamedObject["object"], kind: string): boolean {
+function shadowsBuiltinKind(object: NamedObject["object"], kind: string): boolean {
   const [group = ""] = asString(object["apiVersion"])?.split("/") ?? [];
   return isCustomGroup(group) && BUILTIN_PLURALS.has(getPlural(kind));
 }
 
-function customResources(definitions: readonly NamedObject[]): ServedResource[] {
+function toServedResources(definitions: readonly NamedObject[]): ServedResource[] {
   return definitions.map(({ object }) => {
     const spec = asObject(object["spec"]);
     const versions = asArray(spec["versions"]).filter((version) => getPath(version, "served") === true);

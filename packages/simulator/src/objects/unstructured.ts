@@ -4,17 +4,17 @@
  */
 import { isRecord } from "@gatewright/core/k8s";
 
-/** Returns `{}` for all other values, including arrays and null. @internal */
+/** Returns the value if it is an object, and `{}` otherwise, including for arrays and null. @internal */
 export function asObject(value: unknown): Readonly<Record<string, unknown>> {
   return isRecord(value) ? value : {};
 }
 
-/** Returns `[]` for all other values. @internal */
+/** Returns the value if it is an array, and `[]` otherwise. @internal */
 export function asArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** Returns undefined for all other values. @internal */
+/** Returns the value if it is a string. @internal */
 export function asString(value: unknown): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
@@ -24,7 +24,7 @@ export function asStrings(value: unknown): string[] {
   return asArray(value).filter((item) => typeof item === "string");
 }
 
-/** Returns undefined for all values that are not finite numbers. @internal */
+/** Returns the value if it is a finite number. @internal */
 export function asNumber(value: unknown): number | undefined {
   return typeof value === "number" && Number.isFinite(value) ? value : undefined;
 }

@@ -1,10 +1,10 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isRecord, setPodOnlyDefaults } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
+import { runAdmissionPlugins } from "./admission-plugins.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
+import { addMetadata, type Fields, getContainers, asRecords } from "./fields.ts";
 import { addEmptyFields, decode, getShapes, sortKeys } from "./shapes.ts";
-
-type Fields = Record<string, unknown>;
 
 /**
  * Returns a copy of an object as mutating webhooks get it: with default values, with the empty fields that Go writes, and
@@ -15,7 +15,7 @@ export function applyDefaults(object: KubernetesObject): KubernetesObject {
   const copy = applyFieldDefaults(object);
   if (copy.apiVersion !== "v1" || copy.kind !== "Pod") return copy;
   const spec = asObject(copy.spec);
-  // A Pod from a cluster has passed admission, where a webhook may have removed what the admission plugins added.
+  // Skip the admission plugins for a Pod from a cluster, because a webhook may have removed what they added.
   const isAdmitted = getPath(copy, "metadata", "uid") !== undefined && spec["priority"] !== undefined;
   if (!isAdmitted) runAdmissionPlugins(spec);
   return copy;
@@ -32,14 +32,14 @@ export function applyFieldDefaults(object: KubernetesObject): KubernetesObject {
   if (table !== undefined) {
     const template = asObject(getPath(copy, ...getTemplatePath(type)));
     if (isRecord(template["spec"])) setPodSpecDefaults(template["spec"]);
-    COMPUTED[type]?.(copy, asObject(copy["spec"]));
+    COMPUTED_DEFAULTS[type]?.(copy, asObject(copy["spec"]));
     setDefaults(copy, table);
   }
   addEmptyFields(copy, type);
   return copy as unknown as KubernetesObject;
 }
 
-/** Returns whether the API server decodes two objects to the same value. For example, `labels: {}` is no label. */
+/** Returns whether the API server decodes two objects to the same value. For example, `labels: {}` equals no labels. */
 export function isSameWhenDecoded(a: KubernetesObject, b: KubernetesObject): boolean {
   return isEqualData(decodeObject(a), decodeObject(b));
 }
@@ -55,14 +55,14 @@ function decodeObject(object: KubernetesObject): Fields {
 }
 
 /** Path of the Pod template in an object, for kinds where this path is not `spec.template`. */
-const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
+const TEMPLATE_PATHS: Readonly<Record<string, readonly string[]>> = {
   "v1 Pod": [],
   "v1 PodTemplate": ["template"],
   "batch/v1 CronJob": ["spec", "jobTemplate", "spec", "template"],
 };
 
 /** Returns the path of the Pod template for a type such as `batch/v1 CronJob`. */
-export const getTemplatePath = (type: string) => TEMPLATES[type] ?? ["spec", "template"];
+export const getTemplatePath = (type: string) => TEMPLATE_PATHS[type] ?? ["spec", "template"];
 
 /** Sets missing fields to their default values. A field stays missing if its parent is missing. */
 function setDefaults(object: unknown, defaults: Defaults): void {
@@ -71,28 +71,27 @@ function setDefaults(object: unknown, defaults: Defaults): void {
 
 function setDefault(parent: unknown, [field = "", ...rest]: string[], value: unknown): void {
   if (!isRecord(parent)) return;
-  const [name = "", isList] = field.split("[*]");
-  // A decoded object always has a status, which can be empty.
-  if (field === "status" && isRecord(value)) parent[name] = { ...structuredClone(value), ...asObject(parent[name]) };
-  else if (rest.length === 0) parent[name] ??= structuredClone(value);
-  else if (isList === undefined) setDefault(parent[name], rest, value);
-  else for (const item of asArray(parent[name])) setDefault(item, rest, value);
+  const isList = field.endsWith("[*]");
+  const name = field.replace("[*]", "");
+  if (field === "status" && isRecord(value)) {
+    // A decoded object always has a status, so merge the defaults into it.
+    parent[name] = { ...structuredClone(value), ...asObject(parent[name]) };
+  } else if (rest.length === 0) {
+    parent[name] ??= structuredClone(value);
+  } else if (isList) {
+    for (const item of asArray(parent[name])) setDefault(item, rest, value);
+  } else {
+    setDefault(parent[name], rest, value);
+  }
 }
-
-export const listFields = (list: unknown): Fields[] => asArray(list).filter(isRecord);
-
-export const getContainers = (spec: Fields): Fields[] => [
-  ...listFields(spec["initContainers"]),
-  ...listFields(spec["containers"]),
-];
 
 /** Sets the default values that Pods and Pod templates have in common. */
 function setPodSpecDefaults(spec: Fields): void {
-  for (const container of [...getContainers(spec), ...listFields(spec["ephemeralContainers"])]) {
+  for (const container of [...getContainers(spec), ...asRecords(spec["ephemeralContainers"])]) {
     container["imagePullPolicy"] ??= getPullPolicy(container["image"]);
     setDefaults(container, { ...CONTAINER, "env[*].valueFrom.fileKeyRef.optional": false });
   }
-  for (const volume of listFields(spec["volumes"])) {
+  for (const volume of asRecords(spec["volumes"])) {
     if (Object.keys(volume).every((field) => field === "name")) volume["emptyDir"] = {};
     const { image } = volume;
     if (isRecord(image)) image["pullPolicy"] ??= getPullPolicy(image["reference"]);
@@ -110,79 +109,14 @@ const IMAGE = (() => {
   return new RegExp(`^(?![\\da-f]{64}$)${registry}${part}(?:/${part})*${tag}(?<digest>@[\\w.+-]+:[\\da-fA-F]{32,})?$`);
 })();
 
-/** Images with the tag `latest` are always pulled. An image without a tag and a digest, such as `nginx`, has this tag. */
+/** Returns `Always` for the tag `latest`, which is implied if an image has neither a tag nor a digest. */
 function getPullPolicy(image: unknown): string {
-  // The API server ignores an invalid reference here.
-  const { tag, digest } = IMAGE.exec(typeof image === "string" ? image : "")?.groups ?? { tag: "" };
-  return (tag ?? (digest === undefined ? "latest" : "")) === "latest" ? "Always" : "IfNotPresent";
-}
-
-const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
-// In a real cluster, the last five characters are random.
-const TOKEN_VOLUME = "kube-api-access-x7k2p";
-
-/** Applies the admission plugins DefaultTolerationSeconds, Priority and ServiceAccount to a Pod. */
-function runAdmissionPlugins(spec: Fields): void {
-  const tolerations = listFields(spec["tolerations"]);
-  const missing = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].filter(
-    (taint) => !tolerations.some(({ key = taint, effect = "NoExecute" }) => key === taint && effect === "NoExecute"),
-  );
-  spec["tolerations"] = [
-    ...tolerations,
-    ...missing.map((key) => ({
-      key,
-      operator: "Exists",
-      effect: "NoExecute",
-      tolerationSeconds: 300,
-    })),
-  ];
-  const { priorityClassName } = spec;
-  if (priorityClassName === undefined) spec["priority"] ??= 0;
-  if (priorityClassName === "system-cluster-critical") spec["priority"] ??= 2_000_000_000;
-  if (priorityClassName === "system-node-critical") spec["priority"] ??= 2_000_001_000;
-  if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
-}
-
-/**
- * Returns a new Pod after the second run of the admission plugin ServiceAccount, which mounts the token into the
- * containers that webhooks have added. Returns other objects unchanged.
- */
-export function mountTokenAgain(object: KubernetesObject): KubernetesObject {
-  if (object.apiVersion !== "v1" || object.kind !== "Pod" || findTokenVolume(asObject(object.spec)) === undefined)
-    return object;
-  const pod = structuredClone(object);
-  const spec = asObject(pod.spec);
-  if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
-  return pod;
-}
-
-function findTokenVolume(spec: Fields): string | undefined {
-  return listFields(spec["volumes"])
-    .map(({ name }) => String(name))
-    .find((name) => name.startsWith("kube-api-access-"));
-}
-
-/** Source: `mountServiceAccountToken` in kubernetes/plugin/pkg/admission/serviceaccount/admission.go */
-function mountToken(spec: Fields): void {
-  const existing = findTokenVolume(spec);
-  const without = getContainers(spec).filter(
-    ({ volumeMounts }) => !listFields(volumeMounts).some(({ mountPath }) => mountPath === TOKEN_PATH),
-  );
-  if (without.length === 0) return;
-  for (const container of without) {
-    container["volumeMounts"] = [
-      ...asArray(container["volumeMounts"]),
-      { name: existing ?? TOKEN_VOLUME, readOnly: true, mountPath: TOKEN_PATH },
-    ];
-  }
-  if (existing !== undefined) return;
-  const fieldRef = { apiVersion: "v1", fieldPath: "metadata.namespace" };
-  const sources = [
-    { serviceAccountToken: { expirationSeconds: 3607, path: "token" } },
-    { configMap: { name: "kube-root-ca.crt", items: [{ key: "ca.crt", path: "ca.crt" }] } },
-    { downwardAPI: { items: [{ path: "namespace", fieldRef }] } },
-  ];
-  spec["volumes"] = [...asArray(spec["volumes"]), { name: TOKEN_VOLUME, projected: { sources, defaultMode: 420 } }];
+  const reference = IMAGE.exec(typeof image === "string" ? image : "")?.groups;
+  // The API server doesn't reject an invalid reference during defaulting.
+  if (reference === undefined) return "IfNotPresent";
+  const { tag, digest } = reference;
+  const isLatest = tag === "latest" || (tag === undefined && digest === undefined);
+  return isLatest ? "Always" : "IfNotPresent";
 }
 
 /** Adds an empty `rollingUpdate` to the update strategy of a workload, so that `setDefaults` can add its fields. */
@@ -199,13 +133,10 @@ function copyLabels(object: Fields, spec: Fields): void {
   if (labels !== undefined && isRecord(metadata)) metadata["labels"] ??= structuredClone(labels);
 }
 
-export function addMetadata(object: Fields, field: string, added: Fields): void {
-  const metadata = object["metadata"];
-  if (isRecord(metadata)) metadata[field] = sortKeys({ ...asObject(metadata[field]), ...added });
-}
+const MAX_INT32 = 2 ** 31 - 1;
 
 /** Functions that set default values which depend on other fields, by API version and kind. */
-const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>> = {
+const COMPUTED_DEFAULTS: Readonly<Record<string, (object: Fields, spec: Fields) => void>> = {
   "v1 Pod": (_, spec) => setPodOnlyDefaults(spec),
   "v1 ReplicationController"(object, spec) {
     copyLabels(object, spec);
@@ -227,15 +158,15 @@ const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>>
   "batch/v1 Job"(object, spec) {
     copyLabels(object, spec);
     if (spec["parallelism"] === undefined) spec["completions"] ??= 1;
-    spec["backoffLimit"] ??= spec["backoffLimitPerIndex"] === undefined ? 6 : 2_147_483_647;
+    spec["backoffLimit"] ??= spec["backoffLimitPerIndex"] === undefined ? 6 : MAX_INT32;
     spec["podReplacementPolicy"] ??= spec["podFailurePolicy"] === undefined ? "TerminatingOrFailed" : "Failed";
   },
   "batch/v1 CronJob": (_, { jobTemplate }) =>
     setDefaults(jobTemplate, { "spec.podFailurePolicy.rules[*].onPodConditions[*].status": "True" }),
-  // A PersistentVolume has the sources of a Pod's volume.
+  // Reuse the defaults of a Pod's volumes, because a PersistentVolume has the same sources.
   "v1 PersistentVolume": (_, spec) => setDefaults({ volumes: [spec] }, POD_SPEC),
   "v1 LimitRange"(_, spec) {
-    for (const limit of listFields(spec["limits"])) {
+    for (const limit of asRecords(spec["limits"])) {
       if (limit["type"] !== "Container") continue;
       const { min, max, default: limits, defaultRequest } = limit;
       const all = { ...asObject(max), ...asObject(limits) };
@@ -246,7 +177,7 @@ const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>>
   },
   "v1 Service"(_, spec) {
     const { type = "ClusterIP", sessionAffinity = "None" } = spec;
-    for (const port of listFields(spec["ports"])) port["targetPort"] ??= port["port"];
+    for (const port of asRecords(spec["ports"])) port["targetPort"] ??= port["port"];
     if (type !== "ExternalName") spec["internalTrafficPolicy"] ??= "Cluster";
     const isExternal = type === "NodePort" || type === "LoadBalancer" || "externalIPs" in spec;
     if (isExternal) spec["externalTrafficPolicy"] ??= "Cluster";
@@ -270,8 +201,8 @@ const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>>
   "networking.k8s.io/v1 NetworkPolicy"(_, spec) {
     spec["policyTypes"] ??= spec["egress"] === undefined ? ["Ingress"] : ["Ingress", "Egress"];
   },
-  "rbac.authorization.k8s.io/v1 RoleBinding": setSubjects,
-  "rbac.authorization.k8s.io/v1 ClusterRoleBinding": setSubjects,
+  "rbac.authorization.k8s.io/v1 RoleBinding": setSubjectDefaults,
+  "rbac.authorization.k8s.io/v1 ClusterRoleBinding": setSubjectDefaults,
   "apiextensions.k8s.io/v1 CustomResourceDefinition"(object, spec) {
     setStoredVersions(object, spec);
     const service = getPath(spec, "conversion", "webhook", "clientConfig", "service");
@@ -284,12 +215,12 @@ const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>>
 };
 
 export function setStoredVersions({ status }: Fields, spec: Fields): void {
-  const stored = listFields(spec["versions"]).filter(({ storage }) => storage === true);
+  const stored = asRecords(spec["versions"]).filter(({ storage }) => storage === true);
   if (isRecord(status)) status["storedVersions"] ??= stored.map(({ name }) => name);
 }
 
-function setSubjects(object: Fields): void {
-  for (const subject of listFields(object["subjects"])) {
+function setSubjectDefaults(object: Fields): void {
+  for (const subject of asRecords(object["subjects"])) {
     if (subject["kind"] !== "User" && subject["kind"] !== "Group") continue;
     subject["apiGroup"] ??= "rbac.authorization.k8s.io";
   }

@@ -3,11 +3,12 @@ import { applyPatch, isCustomGroup } from "@gatewright/core/k8s";
 import { callMutatingWebhooks, type MutatingSteps } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import type { Interceptor } from "../match/interceptors.ts";
-import { convertLike, findConversion } from "../match/convert-objects.ts";
+import { convertToVersionOf, findConversion } from "../match/convert-objects.ts";
 import type { UnknownData } from "../match/match-conditions.ts";
 import { type Match, matchRequest } from "../match/match-request.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
-import { applyFieldDefaults, isSameWhenDecoded, mountTokenAgain } from "./defaults.ts";
+import { mountTokenAgain } from "./admission-plugins.ts";
+import { applyFieldDefaults, isSameWhenDecoded } from "./defaults.ts";
 import { prepareRequest } from "./prepare-object.ts";
 import { toValidatingRequest } from "./validating-request.ts";
 
@@ -61,13 +62,13 @@ export interface SkippedInterceptor {
 
 /** The result of `dispatchRequest`. @internal */
 export interface Dispatch<Result> {
-  /** Of mutating webhooks in the order of the calls, then of validating webhooks in the order of `interceptors`. */
+  /** The responses of mutating webhooks in call order, then those of validating webhooks in `interceptors` order. */
   readonly responses: readonly Result[];
   /** The object after the mutating webhooks. */
   readonly object: AdmissionObject | null;
   /** All applied patches, in the version of the request. */
   readonly patch: readonly PatchOperation[];
-  /** Without the webhooks that a rejected request did not reach. */
+  /** The webhooks that didn't match. Omits those that the request never reached because it was rejected. */
   readonly skipped: readonly SkippedInterceptor[];
   /** The error of a match condition with `failurePolicy: Fail`, for which the API server rejects the request. */
   readonly conditionError: string | undefined;
@@ -86,61 +87,95 @@ export async function dispatchRequest<Result extends WebhookResponse>(
   request: AdmissionRequest,
   options: DispatchOptions<Result>,
 ): Promise<Dispatch<Result>> {
-  const { interceptors, objects, unknown, hasDefaults = false } = options;
-  const conversion = findConversion(options.conversions ?? [], request);
-  const responses: Result[] = [];
-  const patch: PatchOperation[] = [];
-  const skipped = new Map<Interceptor, SkippedInterceptor>();
-  const seen = new Set<Interceptor>();
-  let conditionError: string | undefined;
+  return new Dispatcher(request, options).run();
+}
 
-  const match = (interceptor: Interceptor, current: AdmissionRequest): Invocation | "skipped" | "rejected" => {
-    const result = matchRequest(interceptor, current, objects, unknown, conversion);
-    const isFirst = !seen.has(interceptor);
-    seen.add(interceptor);
-    if (result.answer === "yes" || result.answer === "maybe") {
-      return { interceptor, request: result.request, match: result, isReinvocation: !isFirst };
+/** Holds the state of one request on its way through the webhooks. */
+class Dispatcher<Result extends WebhookResponse> {
+  readonly #request: AdmissionRequest;
+  readonly #options: DispatchOptions<Result>;
+  readonly #conversion: Conversion | undefined;
+  readonly #responses: Result[] = [];
+  readonly #patch: PatchOperation[] = [];
+  readonly #skipped: SkippedInterceptor[] = [];
+  readonly #seen = new Set<Interceptor>();
+  #conditionError: string | undefined;
+
+  constructor(request: AdmissionRequest, options: DispatchOptions<Result>) {
+    this.#request = request;
+    this.#options = options;
+    this.#conversion = findConversion(options.conversions ?? [], request);
+  }
+
+  async run(): Promise<Dispatch<Result>> {
+    const { interceptors, hasDefaults } = this.#options;
+    const mutating = interceptors.filter(({ kind }) => kind === "MutatingWebhookConfiguration");
+    const { mutated, isRejected } = await callMutatingWebhooks(mutating, this.#request, {
+      match: (interceptor, current) => this.#match(interceptor, current),
+      call: (invocation: Invocation, { object }) => this.#mutate(invocation, object),
+      ...(hasDefaults && createDefaultingSteps(this.#request)),
+    });
+    if (!isRejected) await this.#validate(mutated);
+    return {
+      responses: this.#responses,
+      object: mutated.object,
+      patch: this.#patch,
+      skipped: this.#skipped,
+      conditionError: this.#conditionError,
+    };
+  }
+
+  #match(interceptor: Interceptor, request: AdmissionRequest): Invocation | "skipped" | "rejected" {
+    const { objects, unknown } = this.#options;
+    const match = matchRequest(interceptor, request, objects, unknown, this.#conversion);
+    const isReinvocation = this.#seen.has(interceptor);
+    this.#seen.add(interceptor);
+    if (match.answer === "yes" || match.answer === "maybe") {
+      return { interceptor, request: match.request, match, isReinvocation };
     }
-    if (result.answer === "error" && interceptor.failurePolicy === "Fail") {
-      conditionError ??= result.reason;
+    if (match.answer === "error" && interceptor.failurePolicy === "Fail") {
+      this.#conditionError ??= match.reason;
       return "rejected";
     }
-    const excludedBy = result.answer === "no" ? result.excludedBy : undefined;
-    if (isFirst) skipped.set(interceptor, { interceptor, field: result.field, reason: result.reason, excludedBy });
+    const excludedBy = match.answer === "no" ? match.excludedBy : undefined;
+    if (!isReinvocation) this.#skipped.push({ interceptor, field: match.field, reason: match.reason, excludedBy });
     return "skipped";
-  };
-
-  const mutating = interceptors.filter(({ kind }) => kind === "MutatingWebhookConfiguration");
-  const { mutated, isRejected } = await callMutatingWebhooks(mutating, request, {
-    match,
-    async call(invocation: Invocation, { object }) {
-      const response = await options.call(invocation);
-      responses.push(response);
-      if (typeof response.effect === "string") return response.effect;
-      if (response.effect.length === 0) return object;
-      const sent = invocation.request.object;
-      const patched = applyPatch(sent, response.effect) as unknown as AdmissionObject;
-      const result = convertLike(object, patched, conversion, invocation.interceptor);
-      const isConverted = conversion !== undefined && sent !== object;
-      patch.push(
-        ...(isConverted ? (jsonPatch.compare(object ?? {}, result ?? {}) as PatchOperation[]) : response.effect),
-      );
-      return result;
-    },
-    ...(hasDefaults && createDefaultingSteps(request)),
-  });
-  if (!isRejected) {
-    const validated =
-      options.toValidating?.(mutated, patch) ??
-      (hasDefaults ? prepareRequest(mutated, objects) : toValidatingRequest(mutated));
-    const matches = interceptors
-      .filter(({ kind }) => kind === "ValidatingWebhookConfiguration")
-      .map((interceptor) => match(interceptor, validated));
-    // The API server matches all validating webhooks before it calls the first one.
-    const invocations = conditionError === undefined ? matches.filter((result) => typeof result === "object") : [];
-    responses.push(...(await Promise.all(invocations.map((invocation) => options.call(invocation)))));
   }
-  return { responses, object: mutated.object, patch, skipped: [...skipped.values()], conditionError };
+
+  /** Calls a mutating webhook, and returns the patched object in the version of the request. */
+  async #mutate(
+    invocation: Invocation,
+    object: AdmissionObject | null,
+  ): Promise<AdmissionObject | null | "skipped" | "rejected"> {
+    const response = await this.#options.call(invocation);
+    this.#responses.push(response);
+    const { effect } = response;
+    if (typeof effect === "string") return effect;
+    if (effect.length === 0) return object;
+    const sent = invocation.request.object;
+    const patched = applyPatch(sent, effect) as unknown as AdmissionObject;
+    const result = convertToVersionOf(object, patched, this.#conversion, invocation.interceptor);
+    // After a conversion, the webhook's patch has the paths of another version, so compute a new one.
+    const isConverted = this.#conversion !== undefined && sent !== object;
+    const patch = isConverted ? (jsonPatch.compare(object ?? {}, result ?? {}) as PatchOperation[]) : effect;
+    this.#patch.push(...patch);
+    return result;
+  }
+
+  async #validate(mutated: AdmissionRequest): Promise<void> {
+    const { interceptors, objects, hasDefaults, toValidating } = this.#options;
+    const request =
+      toValidating?.(mutated, this.#patch) ??
+      (hasDefaults ? prepareRequest(mutated, objects) : toValidatingRequest(mutated));
+    // Like the API server, match all webhooks before calling any, so that a condition error prevents every call.
+    const invocations = interceptors
+      .filter(({ kind }) => kind === "ValidatingWebhookConfiguration")
+      .map((interceptor) => this.#match(interceptor, request))
+      .filter((result) => typeof result === "object");
+    if (this.#conditionError !== undefined) return;
+    const responses = await Promise.all(invocations.map((invocation) => this.#options.call(invocation)));
+    this.#responses.push(...responses);
+  }
 }
 
 function createDefaultingSteps(
@@ -158,8 +193,8 @@ function createDefaultingSteps(
 }
 
 /**
- * Returns whether the API server has written the current time into `managedFields` of a built-in object. The first patch
- * cuts off the fraction of its second. So the API server sees a change, even if the patch changes nothing.
+ * Returns whether the API server has written the current time into the `managedFields` of a built-in object. The first
+ * patch truncates that time to whole seconds, so the API server sees a change even if the patch is a no-op.
  */
 function hasNewTimestamp({ resource, object, oldObject }: AdmissionRequest): boolean {
   if (isCustomGroup(resource.group) || object === null) return false;

@@ -7,13 +7,12 @@ import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isEqualData, isRecord, parseQuantity } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asArray, asObject, asString, asStrings, getLabels, getPath } from "../objects/unstructured.ts";
-import { addMetadata, getContainers, listFields, setStoredVersions } from "./defaults.ts";
+import { setStoredVersions } from "./defaults.ts";
 import { OBJECTS } from "./defaults-table.ts";
+import { addMetadata, asRecords, type Fields, getContainers } from "./fields.ts";
 import { getVersion } from "./schema-defaults.ts";
 import { addEmptyFields, getShapes, sortKeys } from "./shapes.ts";
 import { toValidatingRequest } from "./validating-request.ts";
-
-type Fields = Record<string, unknown>;
 
 /** The built-in kinds that have a `metadata.generation`. All custom resources have one. */
 const WITH_GENERATION = new Set([
@@ -47,19 +46,19 @@ export function prepareRequest(mutated: AdmissionRequest, objects: ClusterObject
   const { apiVersion, kind = "" } = request.object;
   const type = `${apiVersion} ${kind}`;
   const definition = objects.get("CustomResourceDefinition", "", `${resource.resource}.${resource.group}`)?.object;
-  // Only the subresource `status` writes the status. Without the CRD, it is not known whether there is one.
-  const ownsStatus =
+  // Reset the status if only the status subresource may write it. Without the CRD, this is unknown, so keep it.
+  const hasStatusSubresource =
     (type in OBJECTS && getShapes(type)?.has("status")) ||
     getPath(getVersion(definition, resource.version), "subresources", "status") !== undefined;
   const object: Fields = structuredClone(request.object);
-  if (ownsStatus) {
+  if (hasStatusSubresource) {
     object["status"] = structuredClone(oldObject === null ? OBJECTS[type]?.["status"] : oldObject["status"]);
     if (object["status"] === undefined) delete object["status"];
   }
   if (oldObject === null) {
     const hasGeneration = getShapes(type) === undefined ? resource.group.includes(".") : WITH_GENERATION.has(kind);
     if (hasGeneration && isRecord(object["metadata"])) object["metadata"]["generation"] = 1;
-    PREPARE_NEW[type]?.(object, asObject(object["spec"]));
+    PREPARE_FOR_CREATE[type]?.(object, asObject(object["spec"]));
   } else {
     setNextGeneration(object, oldObject);
   }
@@ -69,21 +68,24 @@ export function prepareRequest(mutated: AdmissionRequest, objects: ClusterObject
 function setNextGeneration(object: Fields, oldObject: AdmissionObject): void {
   const generation = getPath(oldObject, "metadata", "generation");
   if (typeof generation !== "number" || !isRecord(object["metadata"])) return;
-  // A Deployment copies its annotations to its ReplicaSets.
+  // A Deployment's annotations count as a change too, because it copies them to its ReplicaSets.
   const isDeployment = oldObject.apiVersion === "apps/v1" && oldObject.kind === "Deployment";
-  const getCounted = ({ metadata, ...content }: Fields) => [
+  const getTrackedFields = ({ metadata, ...content }: Fields) => ({
     content,
-    isDeployment && asObject(getPath(metadata, "annotations")),
-  ];
-  object["metadata"]["generation"] = generation + (isEqualData(getCounted(object), getCounted(oldObject)) ? 0 : 1);
+    annotations: isDeployment ? asObject(getPath(metadata, "annotations")) : {},
+  });
+  const isChanged = !isEqualData(getTrackedFields(object), getTrackedFields(oldObject));
+  object["metadata"]["generation"] = isChanged ? generation + 1 : generation;
 }
 
-const PREPARE_NEW: Readonly<Record<string, (object: Fields, spec: Fields) => void>> = {
+const PREPARE_FOR_CREATE: Readonly<Record<string, (object: Fields, spec: Fields) => void>> = {
   "v1 Pod"(pod, spec) {
     pod["status"] = {
       phase: "Pending",
       ...("schedulingGates" in spec && {
-        conditions: [{ ...GATED, lastTransitionTime: getPath(pod, "metadata", "creationTimestamp") }],
+        conditions: [
+          { ...SCHEDULING_GATED_CONDITION, lastTransitionTime: getPath(pod, "metadata", "creationTimestamp") },
+        ],
       }),
       qosClass: getQosClass(spec),
     };
@@ -104,7 +106,7 @@ const PREPARE_NEW: Readonly<Record<string, (object: Fields, spec: Fields) => voi
   },
   "v1 Namespace"(namespace, spec) {
     spec["finalizers"] = [...new Set([...asArray(spec["finalizers"]), "kubernetes"])];
-    // A generated name is not known when the defaults are set.
+    // Set the name label again, because a generated name wasn't known during defaulting.
     const name = getPath(namespace, "metadata", "name");
     if (name !== undefined) addMetadata(namespace, "labels", { "kubernetes.io/metadata.name": name });
   },
@@ -115,7 +117,7 @@ const PREPARE_NEW: Readonly<Record<string, (object: Fields, spec: Fields) => voi
     spec["ipFamilyPolicy"] ??= hasOwnEndpoints ? "RequireDualStack" : "SingleStack";
   },
   "v1 ServiceAccount"(account) {
-    if ("secrets" in account) account["secrets"] = listFields(account["secrets"]).map(({ name }) => ({ name }));
+    if ("secrets" in account) account["secrets"] = asRecords(account["secrets"]).map(({ name }) => ({ name }));
   },
   "apiextensions.k8s.io/v1 CustomResourceDefinition"(definition, spec) {
     definition["status"] = {};
@@ -124,7 +126,7 @@ const PREPARE_NEW: Readonly<Record<string, (object: Fields, spec: Fields) => voi
   },
 };
 
-const GATED = {
+const SCHEDULING_GATED_CONDITION = {
   type: "PodScheduled",
   status: "False",
   lastProbeTime: null,
@@ -147,13 +149,13 @@ function getQosClass(spec: Fields): string {
 function addLabelKeys(spec: Fields, labels: Readonly<Record<string, string>>): void {
   const terms = ["podAffinity", "podAntiAffinity"].flatMap((name) => {
     const affinity = asObject(getPath(spec, "affinity", name));
-    const preferred = listFields(affinity["preferredDuringSchedulingIgnoredDuringExecution"]);
+    const preferred = asRecords(affinity["preferredDuringSchedulingIgnoredDuringExecution"]);
     return [
       ...asArray(affinity["requiredDuringSchedulingIgnoredDuringExecution"]),
       ...preferred.map(({ podAffinityTerm }) => podAffinityTerm),
     ];
   });
-  for (const term of listFields([...terms, ...asArray(spec["topologySpreadConstraints"])])) {
+  for (const term of asRecords([...terms, ...asArray(spec["topologySpreadConstraints"])])) {
     const toExpressions = (keys: unknown, operator: string) =>
       asStrings(keys)
         .filter((key) => Object.hasOwn(labels, key))
@@ -190,13 +192,13 @@ function setJobSelector(job: Fields, spec: Fields): void {
   const { template } = spec;
   if (spec["manualSelector"] === true || uid === undefined || !isRecord(template)) return;
   const selected = { "batch.kubernetes.io/controller-uid": uid };
-  const own = asObject(getPath(template, "metadata", "labels"));
+  const templateLabels = asObject(getPath(template, "metadata", "labels"));
   const labels = sortKeys({
     ...selected,
     "controller-uid": uid,
     "batch.kubernetes.io/job-name": name,
     "job-name": name,
-    ...own,
+    ...templateLabels,
   });
   template["metadata"] = { ...asObject(template["metadata"]), labels };
   const selector = asObject(spec["selector"]);

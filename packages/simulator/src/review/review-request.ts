@@ -20,9 +20,12 @@ import { getVersionSchema } from "./schema-defaults.ts";
 export interface WebhookCall {
   readonly endpoint: WebhookEndpoint;
   readonly outcome: Outcome;
-  /** Why the API server possibly does not call the webhook. Undefined if it certainly calls the webhook. */
+  /** Why the API server might not call the webhook. Undefined if it certainly does. */
   readonly uncertainty: string | undefined;
-  /** Whether the webhook needs a conversion that is missing or has failed. Then an approval proves nothing, either. @default false */
+  /**
+   * Whether the webhook needs a conversion that is missing or has failed, which makes even an approval inconclusive.
+   * @default false
+   */
   readonly lacksConversion?: boolean;
 }
 
@@ -64,7 +67,7 @@ export function createRequestReview({
   request: AdmissionRequest,
   toValidating?: (mutated: AdmissionRequest, patch: readonly PatchOperation[]) => AdmissionRequest,
 ) => Promise<RequestReview> {
-  const served = new Map(
+  const reviewersByWebhook = new Map(
     interceptors.flatMap((interceptor) => {
       const phase = interceptor.kind === "MutatingWebhookConfiguration" ? "mutate" : "validate";
       const reviewer = reviewers.find(({ endpoint }) => endpoint.phase === phase && endpoint.name === interceptor.name);
@@ -72,30 +75,34 @@ export function createRequestReview({
     }),
   );
   return async (request, toValidating = (mutated) => prepareRequest(mutated, objects)) => {
-    // `toValidating` can return a recorded request, which the API server has already converted.
+    // The request that webhook versions are compared with. `toValidating` replaces it, because it can return a recorded
+    // request that the API server has already converted.
     let source = request;
     const call = async (invocation: Invocation): Promise<WebhookCall & WebhookResponse> => {
-      const { endpoint, review } = served.get(invocation.interceptor) as Reviewer;
-      const conversion = findConversion(conversions, source)
+      const { endpoint, review } = reviewersByWebhook.get(invocation.interceptor) as Reviewer;
+      const missingConversion = findConversion(conversions, source)
         ? undefined
         : findMissingConversion(invocation.request, source, objects);
-      const uncertainty = findUncertainty(invocation) ?? conversion;
+      const uncertainty = findUncertainty(invocation) ?? missingConversion;
       const reviewed = await review(invocation.request);
-      // A plugin need not cope with the fields of another version.
-      const outcome = conversion === undefined ? reviewed : { ...reviewed, errors: [] };
+      // Ignore errors on an unconverted object, because a plugin needn't cope with the fields of another version.
+      const outcome = missingConversion === undefined ? reviewed : { ...reviewed, errors: [] };
       if (uncertainty !== undefined) {
-        return { endpoint, outcome, uncertainty, lacksConversion: conversion !== undefined, effect: "skipped" };
+        return { endpoint, outcome, uncertainty, lacksConversion: missingConversion !== undefined, effect: "skipped" };
       }
       return { endpoint, outcome, uncertainty, effect: outcome.kind === "allow" ? outcome.patch : "rejected" };
     };
     try {
       const { responses, object, patch, skipped } = await dispatchRequest(request, {
-        interceptors: [...served.keys()],
+        interceptors: [...reviewersByWebhook.keys()],
         objects,
         conversions,
         call,
         hasDefaults: true,
-        toValidating: (...changed) => (source = toValidating(...changed)),
+        toValidating(mutated, appliedPatch) {
+          source = toValidating(mutated, appliedPatch);
+          return source;
+        },
         // A manifest does not have all fields that a cluster adds, so a failed condition proves nothing.
         unknown: ["missing-fields"],
       });
@@ -112,14 +119,14 @@ export function createRequestReview({
       };
     } catch (error) {
       if (!(error instanceof ConversionError)) throw error;
-      const { endpoint } = served.get(error.interceptor) as Reviewer;
+      const { endpoint } = reviewersByWebhook.get(error.interceptor) as Reviewer;
       const calls = [{ endpoint, outcome: ALLOWED, uncertainty: error.message, lacksConversion: true }];
       return { calls, object: request.object, patch: [], skipped: [] };
     }
   };
 }
 
-/** Returns why the API server possibly does not call the webhook. */
+/** Returns why the API server might not call the webhook. */
 function findUncertainty({ interceptor, match }: Invocation): string | undefined {
   if (match.answer !== "maybe") return undefined;
   return match.field === "namespaceSelector"
@@ -141,7 +148,7 @@ function findMissingConversion(
     getVersionSchema(definition, version),
     getVersionSchema(definition, original.resource.version),
   );
-  // Only then do the versions differ in nothing but `apiVersion`.
+  // With equal schemas and no conversion webhook, only `apiVersion` differs, so no conversion is needed.
   if (definition !== undefined && !hasWebhook && hasSameSchema) return undefined;
   const apiVersion = [group, version].filter(Boolean).join("/");
   return `the API server converts the object to ${apiVersion}: use this version in the file`;

@@ -21,28 +21,30 @@ export function getVersionSchema(definition: unknown, version: string): unknown 
  * @internal
  */
 export function applySchemaDefaults(object: KubernetesObject, schema: unknown): KubernetesObject {
-  const root = isRecord(schema) ? schema : { [PRESERVES]: true };
-  return applySchema(object, { ...root, [IS_RESOURCE]: true }) as KubernetesObject;
+  const root = isRecord(schema) ? schema : { [PRESERVE_UNKNOWN_FIELDS]: true };
+  return applySchema(object, { ...root, [EMBEDDED_RESOURCE]: true }) as KubernetesObject;
 }
 
-const PRESERVES = "x-kubernetes-preserve-unknown-fields";
-const IS_RESOURCE = "x-kubernetes-embedded-resource";
+const PRESERVE_UNKNOWN_FIELDS = "x-kubernetes-preserve-unknown-fields";
+const EMBEDDED_RESOURCE = "x-kubernetes-embedded-resource";
 
 function applySchema(value: unknown, schema: unknown, isInPreservedList = false): unknown {
   if (!isRecord(schema)) return value;
   const isMissing = value === undefined || (value === null && schema["nullable"] !== true);
-  const present = isMissing ? schema["default"] : value;
-  const preserves = isInPreservedList || schema[PRESERVES] === true;
-  if (Array.isArray(present)) return present.map((item) => applySchema(item, schema["items"], preserves) ?? null);
-  if (!isRecord(present)) return present;
+  const defaulted = isMissing ? schema["default"] : value;
+  const keepsUnknown = isInPreservedList || schema[PRESERVE_UNKNOWN_FIELDS] === true;
+  if (Array.isArray(defaulted)) {
+    return defaulted.map((item) => applySchema(item, schema["items"], keepsUnknown) ?? null);
+  }
+  if (!isRecord(defaulted)) return defaulted;
   const properties = asObject(schema["properties"]);
   const getMember = (key: string): unknown => {
-    const member = getPath(present, key);
-    if (schema[IS_RESOURCE] === true && key === "metadata") return decode(member, "ObjectMeta");
-    if (schema[IS_RESOURCE] === true && (key === "apiVersion" || key === "kind")) return member;
+    const member = getPath(defaulted, key);
+    if (schema[EMBEDDED_RESOURCE] === true && key === "metadata") return decode(member, "ObjectMeta");
+    if (schema[EMBEDDED_RESOURCE] === true && (key === "apiVersion" || key === "kind")) return member;
     const memberSchema = getPath(properties, key) ?? schema["additionalProperties"];
-    return memberSchema || preserves ? applySchema(member, memberSchema) : undefined;
+    return memberSchema || keepsUnknown ? applySchema(member, memberSchema) : undefined;
   };
-  const keys = new Set([...Object.keys(present), ...Object.keys(properties)]);
+  const keys = new Set([...Object.keys(defaulted), ...Object.keys(properties)]);
   return Object.fromEntries([...keys].map((key) => [key, getMember(key)]).filter(([, member]) => member !== undefined));
 }

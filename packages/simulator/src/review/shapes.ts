@@ -4,7 +4,7 @@ import { SHAPES } from "./shapes-table.ts";
 
 /** A field of a built-in type. @internal */
 export interface Shape {
-  /** Of the value, or of the elements of a list or a map. Such as `string`, `Quantity` or `Container`. */
+  /** The type of the value, or of a list's or map's elements, such as `string`, `Quantity` or `Container`. */
   readonly type: string;
   readonly form: "value" | "pointer" | "list" | "map";
   readonly isRequired: boolean;
@@ -24,19 +24,20 @@ const ZEROS: Readonly<Record<string, unknown>> = {
 
 const getZero = (type: string): unknown => (type in ZEROS ? ZEROS[type] : {});
 
-const parsed = new Map<string, ReadonlyMap<string, Shape>>();
+const shapeCache = new Map<string, ReadonlyMap<string, Shape>>();
 
 /**
  * Returns the fields of a type such as `Container` or `apps/v1 Deployment`. Undefined unless it is a built-in struct.
  * @internal
  */
 export function getShapes(type: string): ReadonlyMap<string, Shape> | undefined {
-  if (!parsed.has(type) && Object.hasOwn(SHAPES, type)) {
-    parsed.set(type, new Map(Object.entries(SHAPES[type] ?? {}).map(([field, text]) => [field, parseShape(text)])));
+  if (!shapeCache.has(type) && Object.hasOwn(SHAPES, type)) {
+    shapeCache.set(type, new Map(Object.entries(SHAPES[type] ?? {}).map(([field, text]) => [field, parseShape(text)])));
   }
-  return parsed.get(type);
+  return shapeCache.get(type);
 }
 
+/** Parses a field in `SHAPES`, such as `[]Container,required,always`. */
 function parseShape(text: string): Shape {
   const [, prefix = "", type = "", tags = ""] = /^(\W*)([^,]+)(.*)/.exec(text) ?? [];
   const form = FORMS[prefix] ?? "value";
@@ -63,6 +64,7 @@ export function decode(value: unknown, type: string): unknown {
   return fields;
 }
 
+/** Returns whether a field counts as set. Go can't tell a zero value from an unset one, except in a pointer. */
 function isSet(content: unknown, { type, form, empty }: Shape): boolean {
   if (content === null || content === undefined) return false;
   if (form === "pointer") return true;
@@ -70,6 +72,7 @@ function isSet(content: unknown, { type, form, empty }: Shape): boolean {
   return empty !== undefined || typeof content !== "object" || Object.keys(content).length > 0;
 }
 
+const ROUNDED_DECIMALS = 3;
 /** The types whose maps of quantities keep their precision. The API server rounds all others up to thousandths. */
 const UNROUNDED = new Set([
   "CapacityRequirements",
@@ -81,7 +84,7 @@ const UNROUNDED = new Set([
 function decodeField(content: unknown, { type, form }: Shape, parent: string): unknown {
   const isRounded = type === "Quantity" && form === "map" && !UNROUNDED.has(parent);
   const decodeElement = (element: unknown) =>
-    isRounded ? toQuantity(element ?? 0, 3) : decode(element ?? getZero(type), type);
+    isRounded ? toQuantity(element ?? 0, ROUNDED_DECIMALS) : decode(element ?? getZero(type), type);
   if (form === "list") return Array.isArray(content) ? content.map(decodeElement) : structuredClone(content);
   if (form !== "map") return decode(content, type);
   if (!isRecord(content)) return structuredClone(content);

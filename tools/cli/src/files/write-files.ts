@@ -33,7 +33,8 @@ export async function writeFiles(terminal: Terminal, folder: string, files: File
     }
     try {
       await mkdir(dirname(absolute), { recursive: true, ...(isPrivate && { mode: 0o700 }) });
-      // A pull request can contain a link with the name of a report. /dev/stdout is a link, too.
+      // Replace a link instead of following it, because a pull request could plant one under a report's name. Links
+      // such as /dev/stdout are exempt.
       const isLink = (await lstat(absolute).catch(() => undefined))?.isSymbolicLink();
       if (isLink && !absolute.startsWith("/dev/")) await rm(absolute);
       await writeFile(absolute, text, isPrivate ? { mode: 0o600, flag: "wx" } : {});
@@ -48,8 +49,8 @@ export async function writeFiles(terminal: Terminal, folder: string, files: File
 }
 
 /**
- * Returns the first folder in a path that is a symbolic link, because a pull request can contain such a link. Folders
- * above the working directory are not checked, and an absolute path is checked only in the working directory.
+ * Returns the first folder in a path that is a symbolic link, which a pull request could use to redirect a write.
+ * Doesn't check the working directory's ancestors, or absolute paths outside the working directory.
  */
 async function findLinkedFolder(cwd: string, file: string): Promise<string | undefined> {
   const path = relative(cwd, resolve(cwd, file));

@@ -6,15 +6,15 @@ import { getInstallAdvice } from "@gatewright/server/program";
 import { asObject } from "@gatewright/simulator/unstructured";
 
 /**
- * Finds keys such as `inspector` whose package would be missing in the image of the project. An import cannot show
- * this, because this command brings some of these packages to the developer's machine.
+ * Finds keys such as `inspector` whose package would be missing from the project's image. Reads package.json instead of
+ * trying an import, because the CLI itself installs some of these packages on the developer's machine.
  */
 export function checkDependencies({ path, file }: Pick<InspectedConfigFile, "path" | "file">): LocatedIssue[] {
   const features = listFeatures(file);
   const manifest = join(dirname(path), "package.json");
   if (features.length === 0 || !existsSync(manifest)) return [];
   const dependencies = asObject(asObject(JSON.parse(readFileSync(manifest, "utf8")))["dependencies"]);
-  // A project without the server builds no image.
+  // Skip a project that doesn't depend on the server, because it doesn't build an image.
   if (!("@gatewright/server" in dependencies)) return [];
   return features
     .filter(({ packageName }) => !(packageName in dependencies))

@@ -1,17 +1,14 @@
-import { basename, isAbsolute, posix } from "node:path";
+import { isAbsolute, posix } from "node:path";
 import { findQuantityIssues } from "@gatewright/core";
-import { type LocatedIssue, toJsonPointer } from "@gatewright/core/config";
+import { createIssue, type LocatedIssue, toJsonPointer } from "@gatewright/core/config";
 import { asObject, asString } from "@gatewright/simulator/unstructured";
-import { isLoopback } from "./loopback.ts";
 import type { ConfigFile } from "@gatewright/server";
-import type { InspectedConfigFile } from "@gatewright/server/config";
-import { getEntry } from "../scan/select-webhooks.ts";
-import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
-import { type Installation, monitoringKeys } from "./installation.ts";
-import { isImageReference } from "./resources.ts";
+import { isLoopback } from "./loopback.ts";
+import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../arguments/cluster.ts";
+import { monitoringKeys, paths } from "./installation.ts";
 
 /** Adds a problem with the field at a JSON pointer. The message says what to write in the file instead. */
-type Add = (pointer: string, message: string) => void;
+type ReportIssue = (pointer: string, message: string) => void;
 
 /**
  * Checks whether a configuration file that works on a laptop also works in a cluster. With `errors`, the installation
@@ -25,12 +22,16 @@ export function checkInstallation(
 ): Record<"errors" | "warnings", LocatedIssue[]> {
   const errors: LocatedIssue[] = [];
   const warnings: LocatedIssue[] = [];
-  const error: Add = (pointer, message) => errors.push(createIssue(pointer, message));
-  const warn: Add = (pointer, message) => warnings.push(createIssue(pointer, message));
+  const error: ReportIssue = (pointer, message) => errors.push(createIssue(pointer, message));
+  const warn: ReportIssue = (pointer, message) => warnings.push(createIssue(pointer, message));
   checkAddresses(file, error, warn);
   checkCertificate(file, error);
   checkPlugins(file, error, warn);
-  checkDeployment(file, image, error, warn);
+  checkImage(image, error, warn);
+  checkDeployment(file, error, warn);
+  checkVolumes(file, error);
+  checkEnv(file, error);
+  checkService(file, warn);
   if (file.deployment?.hostNetwork === true) checkHostNetwork(file, error, warn);
   const { requests = {}, limits = {} } = file.deployment?.resources ?? {};
   for (const { path, message } of findQuantityIssues({ requests, limits }, ["deployment", "resources"])) {
@@ -39,26 +40,26 @@ export function checkInstallation(
   return { errors, warnings };
 }
 
-function createIssue(pointer: string, message: string): LocatedIssue {
-  return { code: "GW_CONFIG_INVALID", pointer, message };
-}
-
-const ALL = new Set(["0.0.0.0", "::", "[::]"]);
+const WILDCARD_ADDRESSES = new Set(["0.0.0.0", "::", "[::]"]);
 
 /** Checks the addresses and ports at which the API server and Prometheus call the server. */
-function checkAddresses({ host, port, metrics, registration }: ConfigFile, error: Add, warn: Add): void {
+function checkAddresses(
+  { host, port, metrics, registration }: ConfigFile,
+  error: ReportIssue,
+  warn: ReportIssue,
+): void {
   for (const [pointer, address, callers] of [
     ["/host", host, "the API server and the kubelet call"],
     ["/metrics/host", metrics?.host, "Prometheus calls"],
   ] as const) {
-    if (address === undefined || ALL.has(address)) continue;
+    if (address === undefined || WILDCARD_ADDRESSES.has(address)) continue;
     error(pointer, `in a pod, ${callers} the pod's IP address, not ${address}: remove host`);
   }
   if (port === 0) error("/port", "must be a fixed port in a cluster: set port: 8443");
   if (metrics?.port === 0) {
     error("/metrics/port", "must be a fixed port in a cluster: set metrics: { port: 9090 }");
   }
-  if (metrics !== undefined && metrics.port !== 0 && metrics.port === (port ?? 8443)) {
+  if (metrics !== undefined && metrics.port !== 0 && metrics.port === (port ?? DEFAULT_PORT)) {
     error("/metrics/port", "is already the webhook port: use 9090");
   }
   if (metrics !== undefined && metrics.port === (registration?.service?.port ?? 443)) {
@@ -84,8 +85,12 @@ function checkAddresses({ host, port, metrics, registration }: ConfigFile, error
   }
 }
 
-/** Checks the settings that have another effect in the network of a node. */
-function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, error: Add, warn: Add): void {
+/** Checks the settings that behave differently with `hostNetwork`. */
+function checkHostNetwork(
+  { port, metrics, inspector, deployment }: ConfigFile,
+  error: ReportIssue,
+  warn: ReportIssue,
+): void {
   const { enabled, ...rules } = deployment?.networkPolicy ?? {};
   if (enabled === true || (enabled === undefined && Object.keys(rules).length > 0)) {
     error(
@@ -100,7 +105,7 @@ function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, 
     if (number === undefined || number === 0) continue;
     if (number < 1024) {
       error(pointer, "must be above 1023 with hostNetwork, because the server does not run as root");
-    } else if (NODE_PORTS.includes(number)) {
+    } else if (NODE_COMPONENT_PORTS.includes(number)) {
       error(pointer, "is used by the kubelet or kube-proxy: with hostNetwork, choose a free port");
     }
   }
@@ -109,10 +114,10 @@ function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, 
   }
 }
 
-const NODE_PORTS = [10_248, 10_249, 10_250, 10_256];
+const NODE_COMPONENT_PORTS = [10_248, 10_249, 10_250, 10_256];
 
 /** Checks whether the server's certificate and other configured files exist in the server's pods. */
-function checkCertificate({ tls, cluster, registration, deployment }: ConfigFile, error: Add): void {
+function checkCertificate({ tls, cluster, registration, deployment }: ConfigFile, error: ReportIssue): void {
   const { files, secret, certManager } = tls ?? {};
   if (files === undefined && secret === undefined && certManager === undefined) {
     error(
@@ -127,7 +132,7 @@ function checkCertificate({ tls, cluster, registration, deployment }: ConfigFile
     ["/tls/files/ca", files?.ca],
     ["/cluster/kubeconfig", cluster?.kubeconfig],
   ] as const) {
-    const message = path === undefined ? undefined : getMissingReason(path, mounted);
+    const message = path === undefined ? undefined : describeUnmountedFile(path, mounted);
     if (message !== undefined) error(pointer, message);
   }
   if (cluster?.kubeconfig === undefined && cluster?.context !== undefined) {
@@ -142,7 +147,7 @@ function checkCertificate({ tls, cluster, registration, deployment }: ConfigFile
  * Returns why a configured file does not exist in the server's pods. Returns undefined if the file is in a mounted
  * volume.
  */
-function getMissingReason(path: string, mounted: readonly string[]): string | undefined {
+export function describeUnmountedFile(path: string, mounted: readonly string[]): string | undefined {
   if (!posix.isAbsolute(path)) {
     return `must be an absolute path in the pod, below a path of deployment.volumes: [{ secret: gatewright-files, path: /etc/gatewright/files }]`;
   }
@@ -153,20 +158,20 @@ function getMissingReason(path: string, mounted: readonly string[]): string | un
   return `the pod has no volume for this path: add deployment.volumes: [{ secret: gatewright-files, path: ${posix.dirname(normal)} }]`;
 }
 
-const OWN_LABELS = /^app\.kubernetes\.io\/(?:name|instance|managed-by)$/;
-const SYSTEM = ["default", "kube-node-lease", "kube-public", "kube-system"];
-const OWN_PATHS = ["/etc/gatewright/config", "/etc/gatewright/tls"];
+// `path-component` in github.com/distribution/reference, such as `my-app` in `example.com/my-app`.
+const WORD = /[a-z0-9]+(?:(?:\.|__?|-+)[a-z0-9]+)*/.source;
+const HOST = /(?:[\w.-]+|\[[\da-fA-F:]+\])(?::\d+)?\//.source;
+const REFERENCE = new RegExp(
+  `^(?:${HOST})?${WORD}(?:/${WORD})*(?::\\w[\\w.-]{0,127})?(?:@[a-z\\d]+(?:[-_+.][a-z\\d]+)*:[\\da-f]+)?$`,
+);
 
-/**
- * Checks settings that only have an effect in a cluster, such as the server's image, namespace and number of replicas.
- */
-function checkDeployment(
-  { deployment = {}, metrics, registration, leaderElection }: ConfigFile,
-  image: string | undefined,
-  error: Add,
-  warn: Add,
-): void {
-  const { name = "gatewright", namespace = DEFAULT_NAMESPACE, replicas = 2 } = deployment;
+/** Returns whether a text is a valid reference to a container image: `[host[:port]/]name[/name][:tag][@digest]`. */
+export const isImageReference = (text: string): boolean => REFERENCE.test(text);
+
+/** Matches an image with a digest, or with a tag other than `latest`. */
+const PINNED_IMAGE = /@sha256:|:(?!latest$)[^/:]+$/;
+
+function checkImage(image: string | undefined, error: ReportIssue, warn: ReportIssue): void {
   if (image === undefined) {
     error(
       "/deployment",
@@ -176,16 +181,29 @@ function checkDeployment(
     );
   } else if (!isImageReference(image)) {
     error("/deployment/image", `must be host/name:tag in lowercase, not "${image}"`);
-  } else if (!/@sha256:|:(?!latest$)[^/:]+$/.test(image)) {
+  } else if (!PINNED_IMAGE.test(image)) {
     warn(
       "/deployment/image",
       `the tag of ${image} can point to different images in different replicas: use a version or a digest`,
     );
   }
+}
+
+const RESERVED_LABELS = /^app\.kubernetes\.io\/(?:name|instance|managed-by)$/;
+const SYSTEM_NAMESPACES = ["default", "kube-node-lease", "kube-public", "kube-system"];
+const RESERVED_PATHS: readonly string[] = [paths.config, paths.certificate];
+
+/** Checks the Deployment's name, namespace, replicas, monitoring and labels. */
+function checkDeployment(
+  { deployment = {}, metrics, leaderElection }: ConfigFile,
+  error: ReportIssue,
+  warn: ReportIssue,
+): void {
+  const { name = "gatewright", namespace = DEFAULT_NAMESPACE, replicas = 2 } = deployment;
   if (!/^[a-z]/.test(name)) {
     error("/deployment/name", "must start with a letter, because it is used as a Service name");
   }
-  if (SYSTEM.includes(namespace)) {
+  if (SYSTEM_NAMESPACES.includes(namespace)) {
     error(
       "/deployment/namespace",
       "the server needs a dedicated namespace, because the webhooks do not protect it. Remove this line to use gatewright-system",
@@ -205,19 +223,25 @@ function checkDeployment(
     error(`/deployment/${key}`, "requires metrics: add metrics: { port: 9090 }");
   }
   for (const key of Object.keys(deployment.podLabels ?? {})) {
-    if (OWN_LABELS.test(key)) {
+    if (RESERVED_LABELS.test(key)) {
       error("/deployment/podLabels", `${key} is reserved for the Deployment`);
     }
   }
+}
+
+function checkVolumes({ deployment = {} }: ConfigFile, error: ReportIssue): void {
   for (const [index, { path, secret, configMap }] of (deployment.volumes ?? []).entries()) {
     const pointer = `/deployment/volumes/${index}`;
     if ((secret === undefined) === (configMap === undefined)) {
       error(pointer, "needs either secret or configMap");
     }
-    if (OWN_PATHS.includes(path.replace(/\/+$/, ""))) {
+    if (RESERVED_PATHS.includes(path.replace(/\/+$/, ""))) {
       error(pointer, `${path} is already in use: choose another path`);
     }
   }
+}
+
+function checkEnv({ deployment = {} }: ConfigFile, error: ReportIssue): void {
   const names = (deployment.env ?? []).map((variable) => asString(asObject(variable)["name"]));
   for (const [index, name] of names.entries()) {
     const pointer = `/deployment/env/${index}/name`;
@@ -227,6 +251,11 @@ function checkDeployment(
       error(pointer, `${name} is set twice: remove one`);
     }
   }
+}
+
+/** Checks that the webhooks are registered with the Service that the manifests create. */
+function checkService({ deployment = {}, registration }: ConfigFile, warn: ReportIssue): void {
+  const { name = "gatewright", namespace = DEFAULT_NAMESPACE } = deployment;
   const { service } = registration ?? {};
   const called = { name: service?.name ?? name, namespace: service?.namespace ?? namespace };
   if (called.name !== name || called.namespace !== namespace) {
@@ -238,25 +267,15 @@ function checkDeployment(
 }
 
 /** Returns whether a plugin is a file in the same folder as the configuration file, such as `./no-latest.ts`. */
-export function isBeside(plugin: string): boolean {
+export function isSiblingFile(plugin: string): boolean {
   return /^\.\/[-.\w]+$/.test(plugin);
 }
 
-/** Returns the files and packages of all plugins and conversions, each with its place in the configuration file. */
-export function listModules({ webhooks, conversions = [] }: ConfigFile): { specifier: string; pointer: string }[] {
-  return [
-    ...Object.entries(webhooks).flatMap(([name, { plugins }]) =>
-      plugins.map(({ plugin }, index) => ({ specifier: plugin, pointer: `/webhooks/${name}/plugins/${index}/plugin` })),
-    ),
-    ...conversions.map((specifier, index) => ({ specifier, pointer: `/conversions/${index}` })),
-  ];
-}
-
 /** Advice at the end of error messages about plugin files that cannot be loaded from the server's ConfigMap. */
-const OR_IN_IMAGE = 'add it to the image and to "exports" in package.json: my-policies/no-latest';
+export const ADD_TO_IMAGE_HINT = 'add it to the image and to "exports" in package.json: my-policies/no-latest';
 
-/** Checks whether the server can load the configured plugins in its pods. */
-function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: Add, warn: Add): void {
+/** Checks that the server can load the plugins in its pods, and that no exception has expired. */
+function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: ReportIssue, warn: ReportIssue): void {
   const today = new Date().toISOString().slice(0, "2027-01-31".length);
   const checkExceptions = (at: string, exceptions: readonly { until: string }[] = []) => {
     for (const [index, { until }] of exceptions.entries()) {
@@ -265,9 +284,9 @@ function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: Add, wa
       warn(`${at}/exceptions/${index}/until`, message);
     }
   };
-  const checkPlace = (specifier: string, pointer: string) => {
-    if (/^\.{1,2}\//.test(specifier) && !isBeside(specifier)) {
-      error(pointer, `is a file in another folder: move it to the folder of this file, or ${OR_IN_IMAGE}`);
+  const checkSpecifier = (specifier: string, pointer: string) => {
+    if (/^\.{1,2}\//.test(specifier) && !isSiblingFile(specifier)) {
+      error(pointer, `is a file in another folder: move it to the folder of this file, or ${ADD_TO_IMAGE_HINT}`);
     } else if (isAbsolute(specifier) || specifier.startsWith("file:")) {
       warn(pointer, "must have the same path in the image");
     }
@@ -276,60 +295,8 @@ function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: Add, wa
     checkExceptions(`/webhooks/${name}`, webhook.exceptions);
     for (const [index, { plugin, exceptions }] of webhook.plugins.entries()) {
       checkExceptions(`/webhooks/${name}/plugins/${index}`, exceptions);
-      checkPlace(plugin, `/webhooks/${name}/plugins/${index}/plugin`);
+      checkSpecifier(plugin, `/webhooks/${name}/plugins/${index}/plugin`);
     }
   }
-  for (const [index, specifier] of conversions.entries()) checkPlace(specifier, `/conversions/${index}`);
-}
-
-/**
- * Finds URLs and files in the configurations of plugins that do not exist in the server's Pods. These are no errors,
- * because a plugin can use a URL only as a text, and the image can contain a file.
- */
-export function checkPluginConfigs({ file, options }: InspectedConfigFile): LocatedIssue[] {
-  const { networkPolicy = {}, volumes = [] } = file.deployment ?? {};
-  const { enabled = true, egress = [] } = networkPolicy;
-  const mounted = ["/var/run/secrets", ...volumes.map(({ path }) => path)];
-  return Object.entries(options.webhooks).flatMap(([name, { plugins }]) =>
-    plugins.map(getEntry).flatMap(({ plugin: { definition, config } }, index) => {
-      const text = JSON.stringify(config ?? {});
-      const isBlocked = enabled && egress.length === 0 && definition.connects === undefined;
-      const urls = [...text.matchAll(/"(https?:\/\/[^"\s]+)"/g)].map(([, url = ""]) => {
-        if (URL.canParse(url) && isLoopback(new URL(url).hostname)) {
-          return `in a cluster, ${url} is the server's own pod: use the service's in-cluster address`;
-        }
-        return isBlocked
-          ? `the NetworkPolicy blocks calls to ${url}: add connects to the plugin, or set deployment.networkPolicy.egress`
-          : undefined;
-      });
-      // By convention, the keys of files are `file`, `caFile` or `ca_file`. A `profile` is no file.
-      const files = [...text.matchAll(/"(file|\w*(?:File|_file))":"([^"]+)"/g)].map(([, key, path = ""]) => {
-        const reason = getMissingReason(path, mounted);
-        return reason && `${key}: ${reason}`;
-      });
-      return [...urls, ...files]
-        .filter((message) => message !== undefined)
-        .map((message) => createIssue(`/webhooks/${name}/plugins/${index}/config`, message));
-    }),
-  );
-}
-
-/** Matches the imports in a TypeScript file. Type imports do not match, because Node removes them. */
-const IMPORT =
-  /^\s*(?:import(?!\s+type\b)(?:[^"';]*?\bfrom)?\s*|export(?!\s+type\b)\s[^"';=(]*?\bfrom\s*)["']([^"']+)["']/gm;
-
-/**
- * Finds imports that fail when the server loads a plugin file in its pods. Plugin files can import only
- * `@gatewright/core` and Node's own modules.
- */
-export function checkPluginFiles(file: ConfigFile, pluginFiles: Installation["pluginFiles"] = {}): LocatedIssue[] {
-  return listModules(file).flatMap(({ specifier, pointer }) => {
-    const text = isBeside(specifier) ? (pluginFiles[basename(specifier)] ?? "") : "";
-    return [...text.matchAll(IMPORT)]
-      .map(([, module = ""]) => module)
-      .filter((module) => !/^(?:node:|@gatewright\/core(?:$|\/))/.test(module))
-      .map((module) =>
-        createIssue(pointer, `imports "${module}", but a plugin file can import only @gatewright/core: ${OR_IN_IMAGE}`),
-      );
-  });
+  for (const [index, specifier] of conversions.entries()) checkSpecifier(specifier, `/conversions/${index}`);
 }

@@ -26,7 +26,7 @@ export function manifestsCommand(terminal: Terminal): Command {
         .default("yaml"),
     )
     .option("--output-dir <folder>", "output directory (default: print YAML to standard output)")
-    .action((options: ManifestsOptions) => write(terminal, options));
+    .action((options: ManifestsOptions) => writeManifests(terminal, options));
   addExamples(command, [
     [
       "gatewright manifests -c gatewright.yaml | kubectl apply --server-side --force-conflicts -f -",
@@ -39,12 +39,12 @@ export function manifestsCommand(terminal: Terminal): Command {
   return command;
 }
 
-async function write(terminal: Terminal, { config, image, output, outputDir }: ManifestsOptions) {
+async function writeManifests(terminal: Terminal, { config, image, output, outputDir }: ManifestsOptions) {
   if (outputDir === undefined && output !== "yaml") {
     const message = `--output ${output} needs --output-dir`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const { isImageReference } = await import("./resources.ts");
+  const { isImageReference } = await import("./check-installation.ts");
   if (image !== undefined && !isImageReference(image)) {
     const message = `--image must be host/name:tag in lowercase, not "${image}"`;
     throw new CommandError(message, exitCodes.wrongUsage);

@@ -6,7 +6,7 @@ import type { ManifestObject } from "./objects/metadata.ts";
  * Formats Kubernetes objects as one YAML text with a document for each object. `heading` becomes a comment at the top.
  */
 export function yamlStream(heading: string, objects: readonly ManifestObject[]): string {
-  return comment(heading) + objects.map((object) => `---\n${formatYaml(object)}`).join("");
+  return yamlComment(heading) + objects.map((object) => `---\n${formatYaml(object)}`).join("");
 }
 
 /** Returns the objects by file name: `role.yaml` for the first Role, and `role-2.yaml` for the second. */
@@ -42,12 +42,12 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
     ...(configMapGenerator.length > 0 && { configMapGenerator }),
   };
   return new Map([
-    ["kustomization.yaml", comment(heading) + formatYaml(kustomization)],
+    ["kustomization.yaml", yamlComment(heading) + formatYaml(kustomization)],
     ...[...files].map(([file, object]) => [file, formatYaml(object)] as const),
     ...generated,
   ]);
 }
 
-export function comment(text: string): string {
+export function yamlComment(text: string): string {
   return text.replaceAll(/^.*$/gm, (line) => (line === "" ? "#" : `# ${line}`)) + "\n";
 }

@@ -37,13 +37,13 @@ type Deployment = Required<NonNullable<ConfigFile["deployment"]>>;
 export interface Installation
   extends Omit<Deployment, "resources" | "networkPolicy" | (typeof monitoringKeys)[number]> {
   readonly resources: Resources;
-  /** Undefined: the object is not written. */
+  /** Undefined if disabled. */
   readonly serviceMonitor: Labelled | undefined;
-  /** Undefined: the object is not written. */
+  /** Undefined if disabled. */
   readonly prometheusRule: Labelled | undefined;
-  /** Undefined: the object is not written. */
+  /** Undefined if disabled. */
   readonly grafanaDashboard: Labelled | undefined;
-  /** Undefined: the object is not written. */
+  /** Undefined if disabled. */
   readonly networkPolicy:
     | {
         /** CIDRs. Undefined if they are not known. */

@@ -1,4 +1,4 @@
-import type { LabelSelector, MatchCondition, Rule, ServerDescription } from "@gatewright/core";
+import type { LabelSelector, MatchCondition, PolicyRule, Rule, ServerDescription } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { oneLine } from "../terminal/output.ts";
@@ -18,14 +18,11 @@ interface Server {
   readonly configurations: readonly WebhookConfiguration[];
 }
 
-/**
- * Returns the text with which an administrator reviews an installation: the intercepted requests, and the reason for
- * each permission of the server.
- */
+/** Summarizes an installation for an administrator: which requests it intercepts, and why it needs each permission. */
 export function formatOverview(server: Server): string {
   const { name, namespace, needs, registers } = server.installation;
   const requests = [
-    ...formatInterceptors(listWebhooks(server)),
+    ...formatWebhooks(listWebhooks(server)),
     ...server.description.conversions.flatMap(({ crd, versions }) => [
       `conversion webhook of ${crd}, between ${versions.join(", ")}`,
       "  all reads and writes that need a conversion, in all namespaces; they fail while the server is down",
@@ -45,35 +42,39 @@ export function formatOverview(server: Server): string {
     .join("\n\n");
 }
 
-type Interceptor = readonly [title: string, selection: Selection];
+interface WebhookSummary {
+  readonly title: string;
+  readonly details: readonly string[];
+}
 
-function listWebhooks({ configurations, description }: Server): Interceptor[] {
+function listWebhooks({ configurations, description }: Server): WebhookSummary[] {
   return configurations.flatMap(({ kind, webhooks }) =>
-    webhooks.map((webhook): Interceptor => {
-      const [phase, type] = kind?.startsWith("Mutating") ? ["mutate", "mutating"] : ["validate", "validating"];
+    webhooks.map((webhook) => {
+      const phase = kind?.startsWith("Mutating") ? "mutate" : "validate";
+      const type = phase === "mutate" ? "mutating" : "validating";
       const endpoint = description.endpoints.find((other) => other.name === webhook.name && other.phase === phase);
       const { plugins = ["a connectivity check"], notEnforced = [] } = endpoint ?? {};
       const names = plugins.map((name) => (notEnforced.includes(name) ? `${name} (not enforced)` : name)).join(", ");
       const { name, failurePolicy, timeoutSeconds } = webhook;
-      return [`${type} webhook ${name}, failurePolicy ${failurePolicy}, ${timeoutSeconds} s: ${names}`, webhook];
+      const title = `${type} webhook ${name}, failurePolicy ${failurePolicy}, ${timeoutSeconds} s: ${names}`;
+      return { title, details: indent(formatSelection(webhook)) };
     }),
   );
 }
 
-/** Lists the requests only once for neighbours that select the same requests. */
-function formatInterceptors(interceptors: readonly Interceptor[]): string[] {
-  const details = interceptors.map(([, selection]) => indent(formatSelection(selection)));
-  return interceptors.flatMap(([title], index) => {
-    const [own = [], next = []] = details.slice(index);
-    const line = own.join() === details[index - 1]?.join() ? `and ${title}` : title;
-    return own.join() === next.join() ? [line] : [line, ...own];
+/** Formats webhooks. Consecutive ones that select the same requests share one list of details. */
+function formatWebhooks(webhooks: readonly WebhookSummary[]): string[] {
+  return webhooks.flatMap(({ title, details }, index) => {
+    const hasSameDetails = (other: WebhookSummary | undefined) => other?.details.join() === details.join();
+    const line = hasSameDetails(webhooks[index - 1]) ? `and ${title}` : title;
+    return hasSameDetails(webhooks[index + 1]) ? [line] : [line, ...details];
   });
 }
 
 function formatSelection({ rules, namespaceSelector, objectSelector, matchConditions = [] }: Selection): string[] {
   const byOperations = Map.groupBy(rules, ({ operations }) => operations.join(", "));
   return [
-    ...[...byOperations].map(([operations, group]) => `${operations}: ${join(group.flatMap(listResources))}`),
+    ...[...byOperations].map(([operations, group]) => `${operations}: ${joinUnique(group.flatMap(listResources))}`),
     ...formatSelector(namespaceSelector, "namespaces"),
     ...formatSelector(objectSelector, "objects"),
     ...formatConditions(matchConditions),
@@ -95,7 +96,7 @@ function formatSelector({ matchLabels = {}, matchExpressions = [] }: LabelSelect
   ].map(({ key, operator, values = [] }) => {
     const word = ["In", "Exists"].includes(operator) ? "only" : "except";
     if (subject === "namespaces" && key === "kubernetes.io/metadata.name" && values.length > 0) {
-      return `${word} namespaces ${join(values)}`;
+      return `${word} namespaces ${joinUnique(values)}`;
     }
     return `${word} ${subject} with the label ${key}${values.length === 0 ? "" : `=${values.join(" or ")}`}`;
   });
@@ -115,42 +116,52 @@ const EXCLUDED: Readonly<Record<string, string>> = {
 
 function formatConditions(conditions: readonly MatchCondition[]): string[] {
   return conditions.map(({ name, expression }) => {
-    const namespaces = name === "gatewright-not-system-namespaces" ? /in \[(.*?)\]/.exec(expression)?.[1] : undefined;
-    const description = Object.hasOwn(EXCLUDED, name) ? EXCLUDED[name] : undefined;
-    const excluded = namespaces === undefined ? description : `namespaces ${namespaces.replaceAll('"', "")}`;
+    const excluded = describeExclusion({ name, expression });
     if (excluded === undefined) return `only if ${expression}`;
     // For `mustReceive`, the condition lets some of these requests through, unless an administrator sends them.
-    return `except ${excluded}${expression.includes("authorizer.") ? " (but a plugin must receive some of these)" : ""}`;
+    const caveat = expression.includes("authorizer.") ? " (but a plugin must receive some of these)" : "";
+    return `except ${excluded}${caveat}`;
   });
+}
+
+/** Describes what a built-in match condition excludes. Returns undefined for a user's condition. */
+function describeExclusion({ name, expression }: MatchCondition): string | undefined {
+  if (Object.hasOwn(EXCLUDED, name)) return EXCLUDED[name];
+  if (name !== "gatewright-not-system-namespaces") return undefined;
+  const namespaces = /in \[(.*?)\]/.exec(expression)?.[1];
+  return namespaces === undefined ? undefined : `namespaces ${namespaces.replaceAll('"', "")}`;
 }
 
 function formatNeeds(needs: readonly Need[]): string[] {
   return [...Map.groupBy(needs, ({ reason }) => reason)].flatMap(([reason, group]) => {
-    const permissions = group.flatMap(({ namespace, rules }) =>
-      rules.map(({ verbs, apiGroups, resources, resourceNames = [] }) => ({
-        verbs: join(verbs),
-        resources: apiGroups.flatMap((apiGroup) =>
-          resources.map((name) => (apiGroup === "*" || isCustomGroup(apiGroup) ? `${name}.${apiGroup}` : name)),
-        ),
-        limits: [
-          ...(resourceNames.length === 0 ? [] : [`named ${join(resourceNames)}`]),
-          namespace === undefined ? "cluster-wide" : `in ${namespace}`,
-        ].join(" "),
-      })),
-    );
-    const lines = [...Map.groupBy(permissions, ({ verbs, limits }) => `${verbs} ${limits}`).values()].map(
-      (same) => `${same[0]?.verbs}: ${join(same.flatMap(({ resources }) => resources))} ${same[0]?.limits}`,
-    );
+    const permissions = group.flatMap(({ namespace, rules }) => rules.map((rule) => describeRule(rule, namespace)));
+    // Resources with the same verbs and scope share a line.
+    const lines = [...Map.groupBy(permissions, ({ verbs, scope }) => `${verbs} ${scope}`).values()].map((similar) => {
+      const [first] = similar;
+      const resources = joinUnique(similar.flatMap((permission) => permission.resources));
+      return `${first?.verbs}: ${resources} ${first?.scope}`;
+    });
     const notes = new Set(group.flatMap((need) => need.notes ?? []));
     return [reason, ...indent([...lines, ...notes])];
   });
 }
 
+function describeRule({ verbs, apiGroups, resources, resourceNames = [] }: PolicyRule, namespace: string | undefined) {
+  const location = namespace === undefined ? "cluster-wide" : `in ${namespace}`;
+  return {
+    verbs: joinUnique(verbs),
+    resources: apiGroups.flatMap((group) =>
+      resources.map((name) => (group === "*" || isCustomGroup(group) ? `${name}.${group}` : name)),
+    ),
+    scope: resourceNames.length === 0 ? location : `named ${joinUnique(resourceNames)} ${location}`,
+  };
+}
+
 function formatUntested({ untested }: ServerDescription): string[] {
   return [...Map.groupBy(untested, ({ reason }) => reason)].map(
-    ([reason, group]) => `${join(group.map(({ plugin }) => plugin))}: ${reason}`,
+    ([reason, group]) => `${joinUnique(group.map(({ plugin }) => plugin))}: ${reason}`,
   );
 }
 
-const join = (values: readonly string[]) => [...new Set(values)].join(", ");
+const joinUnique = (values: readonly string[]) => [...new Set(values)].join(", ");
 const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`);

@@ -8,6 +8,15 @@ import type { Installation, Need } from "./installation.ts";
 
 type Access = Pick<Installation, "needs" | "clusterRules" | "namespacedRules" | "usesCluster">;
 
+/** Where the server is installed. */
+interface Placement {
+  readonly name: string;
+  readonly namespace: string;
+  readonly leaseNamespace: string;
+  /** All namespaces in which the server may need a Role. */
+  readonly namespaces: ReadonlySet<string>;
+}
+
 /**
  * Returns the RBAC rules that the server needs for its plugins, its certificate and the registration of its webhooks.
  */
@@ -16,22 +25,40 @@ export async function getAccess(
   description: ServerDescription,
   { name, namespace }: { name: string; namespace: string },
 ): Promise<Access> {
-  const { file, options, registration, secretName } = inspected;
-  const leaseNamespace = file.leaderElection?.namespace ?? namespace;
-  const toNeeds = (
-    reason: string,
-    { policyRules, namespacedPolicyRules, rbacNotes: notes }: ServerDescription,
-  ): Need[] => {
-    const { cluster, leases } = apart(policyRules);
-    return [
-      { reason, namespace: undefined, rules: cluster },
-      { reason, namespace: leaseNamespace, rules: leases },
-      ...[...namespacedPolicyRules].map(([key, rules]) => ({ reason, namespace: key || namespace, rules })),
-    ].map((need) => ({ ...need, notes }));
+  const leaseNamespace = inspected.file.leaderElection?.namespace ?? namespace;
+  const namespaces = new Set([namespace, leaseNamespace]);
+  // An empty key stands for the server's own namespace.
+  for (const key of description.namespacedPolicyRules.keys()) namespaces.add(key || namespace);
+  const placement = { name, namespace, leaseNamespace, namespaces };
+  const features = listFeatureNeeds(inspected, description, placement);
+
+  // The roles get the merged rules of all plugins. The needs of single plugins only serve to explain them.
+  const granted = [...toNeeds("plugins", description, placement), ...features];
+  const getRules = (roleNamespace: string | undefined) =>
+    granted.filter((need) => need.namespace === roleNamespace).flatMap(({ rules }) => rules);
+
+  const pluginNeeds = await listPluginNeeds(inspected, placement);
+  const sharedNeeds = listSharedNeeds(splitLeaseRules(description.policyRules).cluster, pluginNeeds);
+  return {
+    needs: [...pluginNeeds, ...sharedNeeds, ...features].filter(({ rules }) => rules.length > 0),
+    clusterRules: getRules(undefined),
+    namespacedRules: [...namespaces].map((roleNamespace) => ({
+      namespace: roleNamespace,
+      rules: uniqueRules(getRules(roleNamespace)),
+    })),
+    usesCluster: granted.some(({ rules }) => rules.length > 0),
   };
+}
+
+/** Returns what the server needs for its certificate, Events, registration and rollouts. */
+function listFeatureNeeds(
+  { file, registration, secretName }: InspectedConfigFile,
+  description: ServerDescription,
+  { name, namespace, namespaces }: Placement,
+): Need[] {
   const features: Need[] = [];
-  const add = (reason: string, where: string | undefined, rules: readonly PolicyRule[]) =>
-    features.push({ reason, namespace: where, rules });
+  const add = (reason: string, roleNamespace: string | undefined, rules: readonly PolicyRule[]) =>
+    features.push({ reason, namespace: roleNamespace, rules });
 
   if (secretName !== undefined) {
     add(REASONS.certificate, namespace, certificatePolicyRules({ secret: { name: secretName } }));
@@ -39,8 +66,6 @@ export async function getAccess(
     if (file.registration === undefined) add(REASONS.certificate, undefined, certificateClusterPolicyRules());
   }
   if (file.events === true) add(REASONS.events, undefined, EVENT_RULES);
-  const namespaces = new Set([namespace, leaseNamespace]);
-  for (const key of description.namespacedPolicyRules.keys()) namespaces.add(key || namespace);
   if (file.registration !== undefined) {
     const { conversions } = description;
     const needed = registrationPolicyRules({ ...registration, deployment: { name }, conversions });
@@ -51,28 +76,34 @@ export async function getAccess(
     add(REASONS.registration, namespace, needed.namespace);
     const rolloutRoles = rolloutRolePolicyRules(name);
     add(REASONS.rollout, undefined, rolloutRoles.cluster);
-    for (const where of namespaces) add(REASONS.rollout, where, rolloutRoles.namespace);
+    for (const roleNamespace of namespaces) add(REASONS.rollout, roleNamespace, rolloutRoles.namespace);
   }
 
-  // The roles join the rules of several plugins for the same resource.
-  const granted = [...toNeeds("plugins", description), ...features];
-  const getRules = (where: string | undefined) =>
-    granted.filter((need) => need.namespace === where).flatMap(({ rules }) => rules);
+  return features;
+}
 
-  const ofPlugins: Need[] = [];
+async function listPluginNeeds({ options }: InspectedConfigFile, placement: Placement): Promise<Need[]> {
+  const needs: Need[] = [];
   for (const [webhookName, webhook] of Object.entries(options.webhooks)) {
     for (const entry of webhook.plugins.map(getEntry)) {
-      const own = await describeServer({ webhooks: { [webhookName]: withPlugins(webhook, [entry]) } });
-      ofPlugins.push(...toNeeds(`plugin ${entry.plugin.name}`, own));
+      const description = await describeServer({ webhooks: { [webhookName]: withPlugins(webhook, [entry]) } });
+      needs.push(...toNeeds(`plugin ${entry.plugin.name}`, description, placement));
     }
   }
-  const needs = [...ofPlugins, ...listSharedNeeds(apart(description.policyRules).cluster, ofPlugins), ...features];
-  return {
-    needs: needs.filter(({ rules }) => rules.length > 0),
-    clusterRules: getRules(undefined),
-    namespacedRules: [...namespaces].map((where) => ({ namespace: where, rules: once(getRules(where)) })),
-    usesCluster: granted.some(({ rules }) => rules.length > 0),
-  };
+  return needs;
+}
+
+function toNeeds(
+  reason: string,
+  { policyRules, namespacedPolicyRules, rbacNotes: notes }: ServerDescription,
+  { namespace, leaseNamespace }: Placement,
+): Need[] {
+  const { cluster, leases } = splitLeaseRules(policyRules);
+  return [
+    { reason, namespace: undefined, rules: cluster, notes },
+    { reason, namespace: leaseNamespace, rules: leases, notes },
+    ...[...namespacedPolicyRules].map(([key, rules]) => ({ reason, namespace: key || namespace, rules, notes })),
+  ];
 }
 
 const REASONS = {
@@ -92,41 +123,40 @@ const SHARED_REASONS: Readonly<Record<string, string>> = {
 
 const EVENT_RULES: readonly PolicyRule[] = [
   { apiGroups: [""], resources: ["events"], verbs: ["create", "patch"] },
-  // `kubectl describe` shows only Events with the uid of the object.
+  // These reads provide an object's uid, without which `kubectl describe` doesn't show its Events.
   { apiGroups: [""], resources: ["pods"], verbs: ["get"] },
   { apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] },
   { apiGroups: ["batch"], resources: ["cronjobs"], verbs: ["get"] },
 ];
 
 /** Returns the part of the plugins' cluster rules that no single plugin has declared. */
-function listSharedNeeds(rules: readonly PolicyRule[], ofPlugins: readonly Need[]): Need[] {
-  const getObjects = ({ apiGroups, resources, resourceNames }: PolicyRule) =>
+function listSharedNeeds(rules: readonly PolicyRule[], pluginNeeds: readonly Need[]): Need[] {
+  const getTarget = ({ apiGroups, resources, resourceNames }: PolicyRule) =>
     JSON.stringify([apiGroups, resources, resourceNames]);
-  const declared = ofPlugins.filter(({ namespace }) => namespace === undefined).flatMap((need) => need.rules);
+  const declared = pluginNeeds.filter(({ namespace }) => namespace === undefined).flatMap((need) => need.rules);
   return rules.flatMap((rule) => {
-    const same = declared.filter((other) => getObjects(other) === getObjects(rule));
+    const same = declared.filter((other) => getTarget(other) === getTarget(rule));
     const verbs = rule.verbs.filter((verb) => !same.some((other) => other.verbs.includes(verb)));
     const reason = SHARED_REASONS[rule.resources[0]] ?? "all plugins";
     return verbs.length === 0 ? [] : [{ reason, namespace: undefined, rules: [{ ...rule, verbs }] }];
   });
 }
 
-/** Separates the RBAC rules for Leases from the other RBAC rules of the plugins. */
-function apart(rules: readonly PolicyRule[]): { cluster: PolicyRule[]; leases: PolicyRule[] } {
-  // The Lease rules need only a Role, because all these Leases are in one namespace.
-  // Core puts the Lease rules last: one to create Leases, and one for the Leases with the plugins' names.
-  // A plugin's own rules for Leases can be last, too.
-  const [create, last] = [rules.at(-2), rules.at(-1)];
-  const held =
+/** Splits off the rules for leader election, which need only a Role because their Leases share one namespace. */
+function splitLeaseRules(rules: readonly PolicyRule[]): { cluster: PolicyRule[]; leases: PolicyRule[] } {
+  // Core appends two rules: one to create Leases, and one for the Leases named after the plugins. Check their contents,
+  // because a plugin's own Lease rules can come last too.
+  const create = rules.at(-2);
+  const last = rules.at(-1);
+  const hasLeaseRules =
     create?.resources[0] === "leases" &&
     create.verbs.join() === "create" &&
     last?.resources[0] === "leases" &&
     last.resourceNames?.every((name) => name.startsWith("gatewright-"));
-  const from = held ? rules.length - 2 : rules.length;
+  const from = hasLeaseRules ? rules.length - 2 : rules.length;
   return { cluster: rules.slice(0, from), leases: rules.slice(from) };
 }
 
-/** Removes duplicate RBAC rules. */
-function once(rules: readonly PolicyRule[]): PolicyRule[] {
+function uniqueRules(rules: readonly PolicyRule[]): PolicyRule[] {
   return [...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values()];
 }

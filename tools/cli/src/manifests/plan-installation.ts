@@ -22,13 +22,8 @@ import { checkDependencies } from "./check-dependencies.ts";
 import { formatOverview } from "./overview.ts";
 import { getAccess } from "./permissions.ts";
 import { CONVERSION_RESOURCES, MEASURED_RESOURCES } from "./resources.ts";
-import {
-  checkInstallation,
-  checkPluginFiles,
-  checkPluginConfigs,
-  isBeside,
-  listModules,
-} from "./check-installation.ts";
+import { checkInstallation, isSiblingFile } from "./check-installation.ts";
+import { checkPluginConfigs, checkPluginFiles, listModules } from "./check-plugins.ts";
 
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {
@@ -55,20 +50,18 @@ export async function planInstallation(
   const inspected = await inspectConfigFile(resolve(cwd, config), {
     importPlugin: (name) => import(name),
   });
-  const format = (issues: readonly LocatedIssue[]) =>
-    issues
-      .map(inspected.locate)
-      .map(
-        ({ line, column, pointer, message }) =>
-          `${line === undefined ? config : `${config}:${line}:${column}`}: ${pointer}: warning: ${message}`,
-      );
-  const named = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected);
-  const { errors, warnings } = checkInstallation(inspected.file, named);
-  if (errors.length > 0 || named === undefined) {
+  const formatWarning = (issue: LocatedIssue) => {
+    const { line, column, pointer, message } = inspected.locate(issue);
+    const location = line === undefined ? config : `${config}:${line}:${column}`;
+    return `${location}: ${pointer}: warning: ${message}`;
+  };
+  const serverImage = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected);
+  const { errors, warnings } = checkInstallation(inspected.file, serverImage);
+  if (errors.length > 0 || serverImage === undefined) {
     throw new ConfigurationError(errors.map(inspected.locate), config);
   }
   const description = await describeServer(inspected.options);
-  const installation = await createInstallation(inspected, description, named);
+  const installation = await createInstallation(inspected, description, serverImage);
   const forbidden = installation.registers
     ? findForbiddenExclusions(description.endpoints, installation.namespace)
     : [];
@@ -81,7 +74,7 @@ export async function planInstallation(
   return {
     installation,
     heading: `${getHeading(basename(config), installation)}\n\n${overview}`,
-    warnings: format([...warnings, ...checkDependencies(inspected), ...checkPluginConfigs(inspected)]),
+    warnings: [...warnings, ...checkDependencies(inspected), ...checkPluginConfigs(inspected)].map(formatWarning),
   };
 }
 
@@ -91,26 +84,38 @@ export async function planInstallation(
  */
 function getPublishedImage({ text, file }: InspectedConfigFile): string | undefined {
   if (PUBLISHED_IMAGE === undefined || text === undefined) return undefined;
-  const isIncluded = (plugin: string) => plugin.startsWith("@gatewright/") || isBeside(plugin);
+  const isIncluded = (plugin: string) => plugin.startsWith("@gatewright/") || isSiblingFile(plugin);
   const image = `${PUBLISHED_IMAGE}:${version()}`;
   return listModules(file).every(({ specifier }) => isIncluded(specifier)) ? image : undefined;
 }
 
-function getHeading(
-  file: string,
-  { registers, name, namespace, networkPolicy, hostNetwork, env, volumes, configText }: Installation,
-): string {
+function getHeading(file: string, installation: Installation): string {
+  const { registers, name, namespace, networkPolicy, hostNetwork, configText } = installation;
   const source = `Created by gatewright manifests -c ${shellQuote(file)}. To change the manifests, change that file and run the command again.`;
   const registration = registers
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."
     : `These manifests have no webhook configurations. When Deployment ${namespace}/${name} is ready, run:\n  gatewright register -c ${shellQuote(file)}`;
-  const callers =
-    networkPolicy === undefined || networkPolicy.apiServer !== undefined
-      ? ""
-      : "\nAny address can call the webhooks. To restrict this, set deployment.networkPolicy.apiServer.";
-  const exposed = hostNetwork
-    ? "\nThe server's ports are open on its nodes, and no NetworkPolicy applies. Restrict them with the nodes' firewall."
-    : "";
+  const lines = [source, registration];
+  if (configText === undefined) {
+    lines.push(`The image contains ${file}. Whenever you change that file, build an image with a new tag.`);
+  }
+  const required = listRequiredObjects(installation);
+  if (required.length > 0) {
+    lines.push(`The Pods start when these objects exist in the namespace ${namespace}: ${required.join(", ")}.`);
+  }
+  if (networkPolicy !== undefined && networkPolicy.apiServer === undefined) {
+    lines.push("Any address can call the webhooks. To restrict this, set deployment.networkPolicy.apiServer.");
+  }
+  if (hostNetwork) {
+    lines.push(
+      "The server's ports are open on its nodes, and no NetworkPolicy applies. Restrict them with the nodes' firewall.",
+    );
+  }
+  return lines.join("\n");
+}
+
+/** Returns the Secrets and ConfigMaps that the Pods need to start, such as `Secret registry`. */
+function listRequiredObjects({ volumes, env }: Installation): string[] {
   const needed = [
     ...volumes.map(({ secret, configMap }) => (secret === undefined ? `ConfigMap ${configMap}` : `Secret ${secret}`)),
     ...env.flatMap((variable) => {
@@ -120,19 +125,11 @@ function getHeading(
       return [`${secretKeyRef === undefined ? "ConfigMap" : "Secret"} ${name}`];
     }),
   ];
-  const missing =
-    needed.length === 0
-      ? ""
-      : `\nThe Pods start when these objects exist in the namespace ${namespace}: ${[...new Set(needed)].join(", ")}.`;
-  const image =
-    configText === undefined
-      ? `\nThe image contains ${file}. Whenever you change that file, build an image with a new tag.`
-      : "";
-  return `${source}\n${registration}${image}${missing}${callers}${exposed}`;
+  return [...new Set(needed)];
 }
 
 /** Defaults for fields of `deployment` in the configuration file. */
-const DEPLOYMENT = {
+const DEPLOYMENT_DEFAULTS = {
   name: "gatewright",
   namespace: DEFAULT_NAMESPACE,
   imagePullPolicy: "IfNotPresent",
@@ -165,15 +162,16 @@ export async function createInstallation(
 ): Promise<Installation> {
   const { file, text, registration } = inspected;
   const { port = DEFAULT_PORT, shutdown = {} } = file;
-  const deployment = { ...DEPLOYMENT, ...file.deployment };
-  const { enabled = true, apiServer, ingress = [], egress: more = [] } = deployment.networkPolicy ?? {};
+  const deployment = { ...DEPLOYMENT_DEFAULTS, ...file.deployment };
+  const { enabled = true, apiServer, ingress = [], egress: extraEgress = [] } = deployment.networkPolicy ?? {};
   const connections = [...description.connections, ...listProxies(deployment.env)];
-  const egress = [...egressRules(connections), ...more];
+  const egress = [...egressRules(connections), ...extraEgress];
   const { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = DEFAULT_DRAIN_SECONDS } = shutdown;
   const { issuerRef } = file.tls?.certManager ?? {};
   const pluginFiles = await readPluginFiles(inspected);
-  // Rules for a named namespace are in the server's own Role if the names are equal, so that Role must not move.
-  const named = [
+  // If the configuration names the server's namespace explicitly, pin the installation to it. The rules for that
+  // namespace are in the server's own Role, so the Role must not move.
+  const explicitNamespaces = [
     file.deployment?.namespace,
     file.leaderElection?.namespace,
     ...description.namespacedPolicyRules.keys(),
@@ -182,13 +180,13 @@ export async function createInstallation(
     ...deployment,
     image,
     resources: deployment.resources ?? (description.conversions.length > 0 ? CONVERSION_RESOURCES : MEASURED_RESOURCES),
-    serviceMonitor: labelled(deployment.serviceMonitor),
-    prometheusRule: labelled(deployment.prometheusRule),
-    grafanaDashboard: labelled(deployment.grafanaDashboard, DASHBOARD_LABELS),
+    serviceMonitor: labelsIfEnabled(deployment.serviceMonitor),
+    prometheusRule: labelsIfEnabled(deployment.prometheusRule),
+    grafanaDashboard: labelsIfEnabled(deployment.grafanaDashboard, DASHBOARD_LABELS),
     // NetworkPolicies do not apply to Pods in the network of their node.
     networkPolicy: enabled && !deployment.hostNetwork ? { apiServer, ingress, egress } : undefined,
     configText: text,
-    fixedNamespace: named.includes(deployment.namespace) ? deployment.namespace : undefined,
+    fixedNamespace: explicitNamespaces.includes(deployment.namespace) ? deployment.namespace : undefined,
     pluginFiles,
     configMapName: getConfigMapName(deployment.name, text ?? "", pluginFiles),
     port,
@@ -205,7 +203,7 @@ export async function createInstallation(
 async function readPluginFiles({ path, file }: InspectedConfigFile): Promise<Record<string, string>> {
   const names = listModules(file)
     .map(({ specifier }) => specifier)
-    .filter(isBeside)
+    .filter(isSiblingFile)
     .map((plugin) => basename(plugin));
   const files: Record<string, string> = {};
   for (const name of names.toSorted()) {
@@ -214,7 +212,7 @@ async function readPluginFiles({ path, file }: InspectedConfigFile): Promise<Rec
   return files;
 }
 
-function labelled(
+function labelsIfEnabled(
   { enabled = false, labels }: { enabled?: boolean; labels?: Labelled["labels"] } = {},
   defaults: Labelled["labels"] = {},
 ): Labelled | undefined {

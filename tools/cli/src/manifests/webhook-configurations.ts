@@ -10,7 +10,7 @@ import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
  */
 export async function registeredConfigurations(config: InspectedConfigFile): Promise<WebhookConfiguration[]> {
   const { registration, options } = config;
-  // With `--skip`, no plugin can remain.
+  // `--skip` may have removed every plugin.
   if (Object.keys(options.webhooks).length === 0) return [];
   const { endpoints } = await describeServer(options);
   const settings = registrationSettings(registration, { namespace: DEFAULT_NAMESPACE });

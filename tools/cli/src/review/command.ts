@@ -1,15 +1,16 @@
 import { basename, dirname, resolve } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
+import type { InspectedConfigFile } from "@gatewright/server/config";
 import { Command, Option } from "commander";
+import type { ObjectReview, ReviewReport } from "@gatewright/simulator/manifests";
 import { writeFiles } from "../files/write-files.ts";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import { CommandError, exitCodes, exitWith } from "../terminal/errors.ts";
 import { collect, configOption, excludeOption, failOnOption, skipOption } from "../arguments/options.ts";
 import { addExamples } from "../arguments/program.ts";
-import { withProgress } from "../terminal/progress.ts";
+import { type Print, withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { isWarning } from "./output/format-text.ts";
-import type { ObjectReview, ReviewReport } from "@gatewright/simulator/manifests";
 import { type Output, parseOutput, writeReport } from "./output/write-report.ts";
 
 interface Options extends ClusterOptions {
@@ -31,7 +32,7 @@ interface Options extends ClusterOptions {
 }
 
 /** Options that cannot be used with `--cluster`. */
-const FOR_FILES = "against as asGroup objects diff exclude newCluster old snapshot".split(" ");
+const FILE_ONLY_OPTIONS = ["against", "as", "asGroup", "objects", "diff", "exclude", "newCluster", "old", "snapshot"];
 
 export function reviewCommand(terminal: Terminal): Command {
   const command = new Command("review")
@@ -45,7 +46,7 @@ export function reviewCommand(terminal: Terminal): Command {
     .option("--as <user>", "user who applies the objects (default: an administrator)")
     .option("--as-group <group>", "group that the user belongs to; may be repeated", collect)
     .addOption(
-      new Option("--cluster", "review the existing objects of a cluster instead of files").conflicts(FOR_FILES),
+      new Option("--cluster", "review the existing objects of a cluster instead of files").conflicts(FILE_ONLY_OPTIONS),
     )
     .option(
       "-n, --namespace <name>",
@@ -97,8 +98,10 @@ export function reviewCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, files: readonly string[], options: Options): Promise<void> {
-  const { cluster, snapshot, skip, namespace = "default" } = options;
-  if ((snapshot === undefined && !cluster) === (files.length === 0)) {
+  const { cluster, snapshot, skip } = options;
+  const needsFiles = snapshot === undefined && !cluster;
+  const hasFiles = files.length > 0;
+  if (needsFiles !== hasFiles) {
     const message =
       "specify the files to review (- for standard input), or use either --cluster or --snapshot FILE without files";
     throw new CommandError(message, exitCodes.wrongUsage);
@@ -127,38 +130,56 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     );
     return writeFiles(terminal, dirname(snapshot), new Map([[basename(snapshot), text]]));
   }
-  const report = await withProgress(terminal, "reading", async (showProgress) => {
-    const { readGivenObjects, readObjects } = await import("./read-objects.ts");
-    const given = await readGivenObjects(terminal, options.objects ?? []);
-    const { old } = options;
-    const { objects, changes, ...rest } = await (old === undefined
-      ? { ...(await readObjects(terminal, files, options)), changes: undefined }
-      : (await import("./old-objects.ts")).readChanges(terminal, files, old, {
-          ...options,
-          namespace,
-        }));
-    const { reviewObjects } = await import("./review-objects.ts");
-    const { createPluginLogger } = await import("../terminal/plugin-log.ts");
-    const reviewed = await reviewObjects({
-      config,
-      given,
-      objects,
-      changes,
-      namespace,
-      showProgress,
-      userInfo: getUserInfo(options),
-      diff: options.diff,
-      newCluster: options.newCluster,
-      log: createPluginLogger(terminal),
-    });
-    const hasQuota = [...given, ...objects, ...(changes?.unchanged ?? [])].some(({ object }) =>
-      isQuota(object as Partial<KubernetesObject>),
-    );
-    const notes = [...(hasQuota ? [QUOTA_NOTE] : []), ...rest.notes];
-    return { objects: reviewed, ...(skip && { skippedPlugins: skip }), ...rest, notes };
-  });
+  const report = await withProgress(terminal, "reading", (showProgress) =>
+    reviewFiles(terminal, files, config, options, showProgress),
+  );
   await writeReport(terminal, options.output ?? [], report);
   if (isFailure(report, options.failOn)) throw exitWith(exitCodes.rejected);
+}
+
+async function reviewFiles(
+  terminal: Terminal,
+  files: readonly string[],
+  config: InspectedConfigFile,
+  options: Options,
+  showProgress: Print,
+): Promise<ReviewReport> {
+  const { skip, namespace = "default" } = options;
+  const { readGivenObjects } = await import("./read-objects.ts");
+  const given = await readGivenObjects(terminal, options.objects ?? []);
+  const { objects, changes, notes, errors } = await readInput(terminal, files, { ...options, namespace });
+  const { reviewObjects } = await import("./review-objects.ts");
+  const { createPluginLogger } = await import("../terminal/plugin-log.ts");
+  const reviewed = await reviewObjects({
+    config,
+    given,
+    objects,
+    changes,
+    namespace,
+    showProgress,
+    userInfo: getUserInfo(options),
+    diff: options.diff,
+    newCluster: options.newCluster,
+    log: createPluginLogger(terminal),
+  });
+  const known = [...given, ...objects, ...(changes?.unchanged ?? [])];
+  const hasQuota = known.some(({ object }) => isQuota(object as Partial<KubernetesObject>));
+  return {
+    objects: reviewed,
+    ...(skip && { skippedPlugins: skip }),
+    notes: hasQuota ? [QUOTA_NOTE, ...notes] : notes,
+    errors,
+  };
+}
+
+/** Reads the objects to review. With `--old`, these are only the new and changed ones. */
+async function readInput(terminal: Terminal, files: readonly string[], options: Options & { namespace: string }) {
+  if (options.old !== undefined) {
+    const { readChanges } = await import("./old-objects.ts");
+    return readChanges(terminal, files, options.old, options);
+  }
+  const { readObjects } = await import("./read-objects.ts");
+  return { ...(await readObjects(terminal, files, options)), changes: undefined };
 }
 
 const QUOTA_NOTE = "ResourceQuotas are not checked: the API server can still reject an object that exceeds a quota";
@@ -180,6 +201,6 @@ function getUserInfo({ as: username, asGroup }: Options): UserInfo | undefined {
     throw new CommandError("--as-group needs --as, as in kubectl", exitCodes.wrongUsage);
   }
   const account = /^system:serviceaccount:([^:]+):[^:]+$/.exec(username);
-  const own = account === null ? [] : ["system:serviceaccounts", `system:serviceaccounts:${account[1]}`];
-  return { username, groups: [...new Set([...(asGroup ?? own), "system:authenticated"])] };
+  const accountGroups = account === null ? [] : ["system:serviceaccounts", `system:serviceaccounts:${account[1]}`];
+  return { username, groups: [...new Set([...(asGroup ?? accountGroups), "system:authenticated"])] };
 }

@@ -14,31 +14,24 @@ export function toPodMessages(
   placeOf: (field: string) => Place,
   missing: ReadonlyMap<string, unknown> = new Map(),
 ): ReviewMessage[] {
-  const common = { enforcement: "enforce", ofPods: true } as const;
-  return calls
-    .filter(({ uncertainty }) => uncertainty === undefined)
-    .flatMap(({ outcome: { denials, errors, warnedBy = [], patch, changedBy = [] } }) => [
-      ...denials
-        // The controller tries again.
-        .filter(({ retryAfterSeconds }) => retryAfterSeconds === undefined)
-        .map((denial): ReviewMessage => {
-          const result = isUndecided(denial) ? "cannot be reviewed" : "will be denied";
-          const message = `the Pods ${result}: ${formatDenial(denial)}`;
-          const place = placeOf(denial.field ?? "spec");
-          return { ...common, kind: "warning", plugin: denial.plugin, message, place };
-        }),
-      ...[
-        ...warnedBy.map(({ plugin, message }) => ({ plugin, message: `for the Pods: ${message}` })),
-        ...errors
-          .filter(({ plugin }) => !missing.has(plugin))
-          .map(({ plugin, cause }) => {
-            return { plugin, message: `the Pods cannot be reviewed: ${describeError(cause)}` };
-          }),
-      ].map((warning): ReviewMessage => ({ ...common, kind: "warning", ...warning, place: placeOf("spec") })),
-      ...(patch.length === 0 ? [] : [formatPatch(patch)]).map((changes): ReviewMessage => {
-        const message = `will change the Pods: ${changes}`;
-        const place = placeOf("spec");
-        return { ...common, kind: "change", plugin: changedBy.join(", "), message, place };
-      }),
-    ]);
+  const messages: ReviewMessage[] = [];
+  const add = (kind: ReviewMessage["kind"], plugin: string, message: string, field = "spec") => {
+    messages.push({ enforcement: "enforce", ofPods: true, kind, plugin, message, place: placeOf(field) });
+  };
+  for (const { outcome, uncertainty } of calls) {
+    if (uncertainty !== undefined) continue;
+    const { denials, errors, warnedBy = [], patch, changedBy = [] } = outcome;
+    for (const denial of denials) {
+      // Skip a temporary denial, because the workload's controller will retry.
+      if (denial.retryAfterSeconds !== undefined) continue;
+      const result = isUndecided(denial) ? "cannot be reviewed" : "will be denied";
+      add("warning", denial.plugin, `the Pods ${result}: ${formatDenial(denial)}`, denial.field);
+    }
+    for (const { plugin, message } of warnedBy) add("warning", plugin, `for the Pods: ${message}`);
+    for (const { plugin, cause } of errors) {
+      if (!missing.has(plugin)) add("warning", plugin, `the Pods cannot be reviewed: ${describeError(cause)}`);
+    }
+    if (patch.length > 0) add("change", changedBy.join(", "), `will change the Pods: ${formatPatch(patch)}`);
+  }
+  return messages;
 }

@@ -2,12 +2,13 @@ import type { AdmissionRequest, ServerDescription } from "@gatewright/core";
 import { findNewPodTemplate, includesValue, matchesResource } from "@gatewright/core/k8s";
 
 /**
- * Returns a function that tells whether plugins get one of the requests. The setup of other plugins can need servers that
- * a command cannot reach.
+ * Returns a predicate for whether a plugin would receive any of the requests. Commands use it to avoid starting the
+ * other plugins, whose setup may need services that aren't reachable from here.
  */
 export function createReceiverCheck(
   requests: readonly AdmissionRequest[],
 ): (description: ServerDescription) => boolean {
+  // Deduplicate the requests by the attributes that are compared below.
   const received = new Map(
     requests.map(({ operation, resource, subResource = "" }) => {
       const request = { operation: operation as string, resource: resource.resource, subResource };

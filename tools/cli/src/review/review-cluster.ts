@@ -1,6 +1,7 @@
-import { type ClusterOptions, getServerIdentity, withCluster } from "../arguments/cluster.ts";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "../scan/scan-cluster.ts";
+import { type ClusterOptions, getServerIdentity, withCluster } from "../arguments/cluster.ts";
+import { scanCluster } from "../scan/scan-cluster.ts";
+import type { ScanReport, ScanWarning, Violation } from "../scan/scan-report.ts";
 import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import { type Output, writeOutputs } from "./output/write-report.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
@@ -15,14 +16,15 @@ interface Options extends ClusterOptions {
   readonly skip?: readonly string[];
 }
 
-const WITH_PODS = /\/(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|CronJob|Job|ReplicationController)\//;
+/** Matches the `namespace/Kind/name` of a Pod, or of a workload that creates Pods. */
+const POD_OR_WORKLOAD = /\/(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|CronJob|Job|ReplicationController)\//;
 
 /** Runs `gatewright review --cluster`. */
 export async function reviewCluster(terminal: Terminal, config: InspectedConfigFile, options: Options): Promise<void> {
   const { namespace, output = [] } = options;
-  const other = output.find(({ format }) => format !== "text" && format !== "json");
-  if (other !== undefined) {
-    const message = `--output ${other.format} needs files: with --cluster, use text or json`;
+  const unsupported = output.find(({ format }) => format !== "text" && format !== "json");
+  if (unsupported !== undefined) {
+    const message = `--output ${unsupported.format} needs files: with --cluster, use text or json`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const { webhooks, conversions } = config.options;
@@ -43,7 +45,7 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
     });
   });
   const report = { ...found, ...(options.skip && { skippedPlugins: options.skip }) };
-  await writeOutputs(terminal, output, (format) => (format === "json" ? jsonText(report) : reportText(report)));
+  await writeOutputs(terminal, output, (format) => (format === "json" ? jsonText(report) : formatReport(report)));
   const { violations, errors, warnings, unlisted } = report;
   if (unlisted.length > 0) throw exitWith(exitCodes.cluster);
   const failures = violations.length + errors.length;
@@ -52,8 +54,8 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
   }
 }
 
-function reportText(report: ScanReport & { skippedPlugins?: readonly string[] }): string {
-  const { checked, violations, podChanges, errors, warnings, pluginsWithController } = report;
+function formatReport(report: ScanReport & { skippedPlugins?: readonly string[] }): string {
+  const { violations, podChanges, errors, warnings, pluginsWithController } = report;
   const table = {
     columns: ["PLUGIN", "NAMESPACE", "OWNER", "OBJECTS", "MESSAGE"],
     rows: violations.map(({ plugin, enforcement, namespace, owner, objects, message }) => [
@@ -64,16 +66,6 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
       oneLine(message),
     ]),
   };
-  const listObjects = (some: readonly Violation[]) =>
-    new Set(some.flatMap(({ namespace, objects }) => objects.map((object) => `${namespace}/${object}`)));
-  const all = listObjects(violations);
-  const denied = listObjects(violations.filter(({ enforcement }) => enforcement === "enforce"));
-  const more = all.size - denied.size;
-  const deniesPods = [...all].some((object) => WITH_PODS.test(object));
-  const advice = deniesPods
-    ? "Denied Pods keep running, but cannot be recreated, for example after a node drain.\n"
-    : "";
-  const warned = countObjects(warnings);
   return [
     ...(violations.length > 0 ? [formatTable(table)] : []),
     ...podChanges.map(
@@ -93,8 +85,25 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
       (plugin) => `${plugin} was skipped: its controller (reconcile) does not run in this command\n`,
     ),
     ...(report.skippedPlugins ?? []).map((plugin) => `${plugin} was skipped (--skip)\n`),
-    `${denied.size} of ${checked} objects would be denied${more > 0 ? `, and ${more} more if a plugin with warn or audit were enforced` : ""}${warned > 0 ? `; ${warned} had warnings` : ""}\n${advice}`,
+    formatSummary(report),
   ].join("\n");
+}
+
+function formatSummary({ checked, violations, warnings }: ScanReport): string {
+  const listObjects = (subset: readonly Violation[]) =>
+    new Set(subset.flatMap(({ namespace, objects }) => objects.map((object) => `${namespace}/${object}`)));
+  const all = listObjects(violations);
+  const denied = listObjects(violations.filter(({ enforcement }) => enforcement === "enforce"));
+  const more = all.size - denied.size;
+  const deniesPods = [...all].some((object) => POD_OR_WORKLOAD.test(object));
+  const advice = deniesPods
+    ? "Denied Pods keep running, but cannot be recreated, for example after a node drain.\n"
+    : "";
+  const warned = countObjects(warnings);
+  let summary = `${denied.size} of ${checked} objects would be denied`;
+  if (more > 0) summary += `, and ${more} more if a plugin with warn or audit were enforced`;
+  if (warned > 0) summary += `; ${warned} had warnings`;
+  return `${summary}\n${advice}`;
 }
 
 /** Maximum number of different warnings that are printed for each plugin. */

@@ -1,27 +1,31 @@
 import { setImmediate } from "node:timers/promises";
-import { GatewrightError, type Logger } from "@gatewright/core";
-import { createPipeline } from "@gatewright/core/review";
+import type { Enforcement, Logger } from "@gatewright/core";
 import { createRequestReview, indexClusterObjects, parseInterceptors, type RequestReview } from "@gatewright/simulator";
-import { createGivenCluster } from "@gatewright/simulator/cluster";
-import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
-import { filterPlugins, getEntry } from "../scan/select-webhooks.ts";
-import { getServerIdentity } from "../arguments/cluster.ts";
-import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
-import { CommandError, exitCodes } from "../terminal/errors.ts";
-import type { Print } from "../terminal/progress.ts";
+import { createGivenCluster, type GivenCluster } from "@gatewright/simulator/cluster";
+import type { InspectedConfigFile } from "@gatewright/server/config";
 import {
   createSubjects,
   type ObjectReview,
+  type ReviewMessage,
   reviewSubject,
   sortSubjects,
   type Subject,
   type SubjectOptions,
+  type SubjectReview,
   toDiff,
   toMessages,
   toPointer,
 } from "@gatewright/simulator/manifests";
+import { filterPlugins, getEntry } from "../scan/select-webhooks.ts";
+import { getServerIdentity } from "../arguments/cluster.ts";
+import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
+import type { Print } from "../terminal/progress.ts";
+import { startOfflinePlugins } from "./offline-plugins.ts";
 import { toPodMessages } from "./pod-messages.ts";
 import { createReceiverCheck } from "./receiver-check.ts";
+
+const PROGRESS_INTERVAL = 1000;
+const YIELD_INTERVAL = 100;
 
 export interface ReviewOptions extends SubjectOptions {
   readonly config: InspectedConfigFile;
@@ -40,43 +44,19 @@ export interface ReviewOptions extends SubjectOptions {
  * @throws CommandError if a plugin cannot be set up
  */
 export async function reviewObjects(options: ReviewOptions): Promise<ObjectReview[]> {
-  const { config, given, newCluster = false, showProgress } = options;
+  const { config, given, newCluster = false, showProgress, log } = options;
   const { unchanged = [], deleted = [] } = options.changes ?? {};
   const { namespace, username } = getServerIdentity(config.file);
   const cluster = createGivenCluster(username, namespace, newCluster);
   const configurations = await registeredConfigurations(config);
   const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
   const subjects = createSubjects(options, cluster, interceptors);
-  const isReceiver = createReceiverCheck(subjects.map(({ request }) => request));
-  const reads = new Map<string, readonly string[]>();
-  const withServices = new Set<string>();
-  const webhooks = await filterPlugins(config.options.webhooks, ({ plugin }, description) => {
-    reads.set(plugin.name, description.reads);
-    if (description.connections.length > 0) withServices.add(plugin.name);
-    return isReceiver(description);
-  });
-  const entries = Object.values(webhooks).flatMap(({ plugins, enforcement = "enforce" }) =>
-    plugins.map((entry) => ({ enforcement, ...getEntry(entry) })),
-  );
-  // Two webhooks can list the same plugin.
-  const getEnforcement = (name: string) => {
-    const own = entries.filter(({ plugin }) => plugin.name === name);
-    const levels = own.map(({ enforcement }) => enforcement);
-    return (["enforce", "warn", "audit"] as const).find((level) => levels.includes(level)) ?? "enforce";
-  };
-  const hasWebhooks = Object.keys(webhooks).length > 0;
-  const { log } = options;
-  // Plugins also depend on the selectors of webhooks that receive none of the objects.
-  const otherNamespaceSelectors = getNamespaceSelectors(config.file);
-  const setup = {
-    webhooks,
-    otherNamespaceSelectors,
+  const plugins = await selectPlugins(config, subjects);
+  const pipeline = await startOfflinePlugins(config, {
+    webhooks: plugins.webhooks,
     cluster: cluster.connection,
-    reconcile: false,
-    watchdog: true,
     ...(log && { log }),
-  };
-  const pipeline = hasWebhooks ? await createPipeline(setup).catch(toCommandError) : undefined;
+  });
   const existing = subjects
     .filter(({ resource }) => resource !== undefined)
     .map(({ request }) => ({ object: request.object }));
@@ -93,45 +73,21 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     const results = new Map<Subject, ObjectReview>();
     const ordered = sortSubjects(subjects);
     for (const [index, subject] of ordered.entries()) {
-      if (index % 1000 === 999) showProgress(`reviewed ${index + 1} of ${ordered.length} objects`);
-      // Timers do not run between promises, so the progress would not be shown.
-      if (index % 100 === 99) await setImmediate();
-      const { request, placeOf, validationError } = subject;
+      const count = index + 1;
+      if (count % PROGRESS_INTERVAL === 0) showProgress(`reviewed ${count} of ${ordered.length} objects`);
+      // Yield to the event loop, so that the progress timer can fire.
+      if (count % YIELD_INTERVAL === 0) await setImmediate();
+      const { request, validationError } = subject;
       if (validationError !== undefined) {
-        const unchanged = { object: request.object, patch: [] };
-        results.set(subject, toObjectReview(subject, unchanged, [validationError], options));
+        const unreviewed = { object: request.object, patch: [] };
+        results.set(subject, toObjectReview(subject, unreviewed, [validationError], options));
         continue;
       }
-      const { pods, ...result } = await reviewSubject(subject, review, cluster);
-      // A plugin stops at its first missing object. The user gets all missing resources at once.
-      const missing = new Map(
-        [...result.missing].map(([plugin, found]) => {
-          const others = (reads.get(plugin) ?? []).filter((resource) => !cluster.isComplete(resource));
-          return [plugin, new Set([...found, ...others])];
-        }),
-      );
-      const messages = toMessages(result.calls, placeOf, missing, getEnforcement);
-      if (pods !== undefined) {
-        // Most plugins that miss objects here miss them in the review of the workload, too.
-        const known = new Set(messages.map(({ plugin }) => plugin));
-        const placeInPod = (field: string) => placeOf(toPointer(`${pods.path}.${field}`));
-        messages.push(
-          ...toPodMessages(pods.calls, placeInPod, pods.missing).filter(
-            ({ kind, plugin }) => kind === "change" || !known.has(plugin),
-          ),
-        );
-      }
-      const advised = messages.map((message) =>
-        message.message.startsWith("failed: ") && withServices.has(message.plugin)
-          ? {
-              ...message,
-              message: `${message.message}; to review without its service: --skip ${message.plugin}`,
-            }
-          : message,
-      );
-      const skippedWebhooks = listSkippedWebhooks(pods === undefined ? [result] : [result, pods]);
+      const result = await reviewSubject(subject, review, cluster);
+      const messages = listMessages(subject, result, plugins, cluster);
+      const skippedWebhooks = listSkippedWebhooks(result.pods === undefined ? [result] : [result, result.pods]);
       results.set(subject, {
-        ...toObjectReview(subject, result, advised, options),
+        ...toObjectReview(subject, result, messages, options),
         ...(skippedWebhooks.length > 0 && { skippedWebhooks }),
       });
     }
@@ -141,8 +97,65 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
   }
 }
 
+interface SelectedPlugins {
+  readonly webhooks: InspectedConfigFile["options"]["webhooks"];
+  /** The resources that each plugin declares in `reads`. */
+  readonly reads: ReadonlyMap<string, readonly string[]>;
+  readonly getEnforcement: (plugin: string) => Enforcement;
+  readonly getFailureHint: (plugin: string) => string | undefined;
+}
+
+/** Selects the plugins that receive at least one of the subjects. */
+async function selectPlugins(config: InspectedConfigFile, subjects: readonly Subject[]): Promise<SelectedPlugins> {
+  const isReceiver = createReceiverCheck(subjects.map(({ request }) => request));
+  const reads = new Map<string, readonly string[]>();
+  const withServices = new Set<string>();
+  const webhooks = await filterPlugins(config.options.webhooks, ({ plugin }, description) => {
+    reads.set(plugin.name, description.reads);
+    if (description.connections.length > 0) withServices.add(plugin.name);
+    return isReceiver(description);
+  });
+  const entries = Object.values(webhooks).flatMap(({ plugins, enforcement = "enforce" }) =>
+    plugins.map((entry) => ({ enforcement, ...getEntry(entry) })),
+  );
+  return {
+    webhooks,
+    reads,
+    getEnforcement(name) {
+      // If several webhooks list the plugin, use the strictest level.
+      const levels = entries.filter(({ plugin }) => plugin.name === name).map(({ enforcement }) => enforcement);
+      return (["enforce", "warn", "audit"] as const).find((level) => levels.includes(level)) ?? "enforce";
+    },
+    getFailureHint: (name) => (withServices.has(name) ? `to review without its service: --skip ${name}` : undefined),
+  };
+}
+
+/** Returns the messages about an object, followed by those about the Pods that it will create. */
+function listMessages(
+  { placeOf }: Subject,
+  result: SubjectReview,
+  { reads, getEnforcement, getFailureHint }: SelectedPlugins,
+  cluster: GivenCluster,
+): ReviewMessage[] {
+  // A plugin stops at its first failed read. Add its other missing resources, so that the user sees all at once.
+  const missing = new Map(
+    [...result.missing].map(([plugin, resources]) => {
+      const others = (reads.get(plugin) ?? []).filter((resource) => !cluster.isComplete(resource));
+      return [plugin, new Set([...resources, ...others])];
+    }),
+  );
+  const messages = toMessages(result.calls, placeOf, { missing, getEnforcement, getFailureHint });
+  const { pods } = result;
+  if (pods === undefined) return messages;
+  const placeInPod = (field: string) => placeOf(toPointer(`${pods.path}.${field}`));
+  const podMessages = toPodMessages(pods.calls, placeInPod, pods.missing);
+  // If a plugin has already reported on the workload, add only its changes to the Pods.
+  const reported = new Set(messages.map(({ plugin }) => plugin));
+  return [...messages, ...podMessages.filter(({ kind, plugin }) => kind === "change" || !reported.has(plugin))];
+}
+
 function listSkippedWebhooks(reviews: readonly RequestReview[]): NonNullable<ObjectReview["skippedWebhooks"]> {
-  // A webhook is registered once for each phase, and can get both a workload and its Pods.
+  // A webhook counts as skipped only if it wasn't called in either phase, for the workload or for its Pods.
   const called = new Set(reviews.flatMap(({ calls }) => calls.map(({ endpoint }) => endpoint.name)));
   const reasons = new Map<string, string>();
   for (const { interceptor, field, reason } of reviews.flatMap(({ skipped }) => skipped)) {
@@ -159,8 +172,6 @@ function toObjectReview(
 ): ObjectReview {
   const { operation, kind, resource, object, oldObject } = request;
   const { metadata = {} } = object ?? oldObject ?? {};
-  const has = (wanted: string) =>
-    messages.some((message) => message.kind === wanted && message.enforcement === "enforce");
   const isNamespace = resource.group === "" && resource.resource === "namespaces";
   return {
     operation,
@@ -168,16 +179,16 @@ function toObjectReview(
     namespace: isNamespace ? "" : (request.namespace ?? ""),
     name: request.name || metadata.name || metadata.generateName || "",
     place: placeOf(""),
-    result: has("denial") ? "denied" : has("unknown") ? "unknown" : patch.length > 0 ? "changed" : "allowed",
+    result: getResult(messages, patch),
     messages,
     patch,
     ...(diff && { diff: object === null || after === null ? [] : toDiff(object, after) }),
   };
 }
 
-/** Throws a CommandError if the setup of a plugin failed, and otherwise throws `error` itself. */
-export function toCommandError(error: unknown): never {
-  if (!(error instanceof GatewrightError) || error.code !== "GW_PLUGIN_SETUP") throw error;
-  // The original exit code would mean that an object is denied.
-  throw new CommandError(error.message, exitCodes.wrongUsage, { cause: error });
+function getResult(messages: readonly ReviewMessage[], patch: ObjectReview["patch"]): ObjectReview["result"] {
+  const enforced = messages.filter(({ enforcement }) => enforcement === "enforce");
+  if (enforced.some(({ kind }) => kind === "denial")) return "denied";
+  if (enforced.some(({ kind }) => kind === "unknown")) return "unknown";
+  return patch.length > 0 ? "changed" : "allowed";
 }

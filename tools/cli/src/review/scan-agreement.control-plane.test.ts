@@ -1,6 +1,6 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { inspectConfigFile } from "@gatewright/server/config";
-import type { ScanReport } from "../scan/scan-cluster.ts";
+import type { ScanReport } from "../scan/scan-report.ts";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";

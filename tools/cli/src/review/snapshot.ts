@@ -3,8 +3,8 @@ import { loadWebhooks } from "@gatewright/core/config";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
 import { asArray, asObject } from "@gatewright/simulator/unstructured";
-import type { Print } from "../terminal/progress.ts";
 import { formatYaml } from "@gatewright/simulator/manifests";
+import type { Print } from "../terminal/progress.ts";
 
 const DEFINITIONS = "apiextensions.k8s.io/v1/customresourcedefinitions";
 
@@ -22,21 +22,22 @@ export async function createSnapshot(
   webhooks: Readonly<Record<string, WebhookOptions>>,
   showProgress: Print,
 ): Promise<string> {
-  // With `--skip`, no plugin can remain.
+  // `--skip` may have removed every plugin.
   const hasPlugins = Object.keys(webhooks).length > 0;
   const loaded = hasPlugins ? await loadWebhooks(webhooks, silentLogger) : [];
   const reads = loaded.flatMap(({ plugins }) => plugins).flatMap(({ access }) => [...access.reads.values()]);
   const documents: object[] = [];
-  // Selectors of webhooks need the labels of namespaces.
+  // Always include Namespaces, because namespace selectors need their labels.
   for (const resource of new Set(["v1/namespaces", ...reads.map((read) => read.resource)])) {
     showProgress(`reading ${resource}`);
     const { group = "", version = "", resource: plural = "" } = parseResourceKey(resource) ?? {};
     const apiVersion = group === "" ? version : `${group}/${version}`;
-    const own = reads.filter((read) => read.resource === resource);
-    if (own.length > 0 && own.every(({ optional }) => optional)) {
+    const resourceReads = reads.filter((read) => read.resource === resource);
+    if (resourceReads.length > 0 && resourceReads.every(({ optional }) => optional)) {
       const served = await connection.listResources(apiVersion);
       if (!served.includes(plural)) {
-        // Without its definition, the resource has no kind for an empty list. Discovery says that it does not exist.
+        // Save the discovery result to record that the resource doesn't exist. An empty list would need its kind, which
+        // is unknown without the CRD.
         const resources = served.map((name) => ({ name }));
         documents.push({ apiVersion: "v1", kind: "APIResourceList", groupVersion: apiVersion, resources });
         continue;
@@ -57,7 +58,7 @@ export async function createSnapshot(
   return documents.map((document) => formatYaml(document)).join("---\n");
 }
 
-/** Removes the data and the annotations of a Secret, which can repeat the data, and `managedFields` of every object. */
+/** Removes `managedFields`. For a Secret, also removes the data, and the annotations, which can repeat the data. */
 function withoutData(object: KubernetesObject): object {
   // `formatYaml` leaves out undefined fields.
   const metadata = { ...object.metadata, managedFields: undefined };

@@ -36,7 +36,7 @@ export function createsPods(workload: KubernetesObject): boolean {
   return !isFinished && owner?.kind !== "CronJob";
 }
 
-/** Remembers the workloads whose templates were reviewed, to tell which existing Pods say more about future ones. */
+/** Tracks the workloads whose templates were reviewed, to decide which existing Pods still need their own review. */
 export function createTemplateIndex() {
   const templates = new Map<string, { containers: readonly string[]; isRolledOut: boolean }>();
   const getId = ({ metadata }: KubernetesObject, { apiVersion, kind }: Owner, name = "") =>
@@ -54,7 +54,8 @@ export function createTemplateIndex() {
       if (phase === "Succeeded" || phase === "Failed") return false;
       const template = templates.get(getId(pod, owner, owner.name));
       if (template === undefined) return true;
-      // Another webhook has added a container to this Pod, and will add it to future Pods too.
+      // After a rollout, a container that isn't in the template was injected by another webhook. Review this Pod,
+      // because future Pods will get the container too.
       const hasSidecar = listContainerNames(pod).some((name) => !template.containers.includes(name));
       return template.isRolledOut && hasSidecar;
     },

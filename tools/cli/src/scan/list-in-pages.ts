@@ -15,7 +15,7 @@ export async function* listInPages(
   options: Pick<ObjectListOptions, "namespace">,
 ): AsyncGenerator<KubernetesObject> {
   let token: string | undefined;
-  let last = "";
+  let lastKey = "";
   let skipThrough = "";
   for (;;) {
     const page = await connection
@@ -23,18 +23,23 @@ export async function* listInPages(
       .catch((error: unknown) => {
         const status = error instanceof ClusterError ? error.status : undefined;
         if (status === 404) return { items: [], continue: undefined };
-        if (status === 410 && token !== undefined) return undefined;
+        if (status === 410 && token !== undefined) return "expired" as const;
         throw error;
       });
-    // A list expires after five minutes. The new list has the same order: by namespace and name.
-    if (page === undefined) skipThrough = last;
-    for (const object of page?.items ?? []) {
+    if (page === "expired") {
+      // Continue tokens expire after five minutes. Start over, and skip the objects that were already yielded, which
+      // works because lists are sorted by namespace and name.
+      token = undefined;
+      skipThrough = lastKey;
+      continue;
+    }
+    for (const object of page.items) {
       const key = `${object.metadata?.namespace}/${object.metadata?.name}`;
       if (key <= skipThrough) continue;
-      last = key;
+      lastKey = key;
       yield object;
     }
-    token = page?.continue;
-    if (page !== undefined && token === undefined) return;
+    token = page.continue;
+    if (token === undefined) return;
   }
 }

@@ -4,77 +4,20 @@ import {
   type ClusterConnection,
   type Conversion,
   describeServer,
-  type Enforcement,
   type KubernetesObject,
   type Logger,
+  type Rule,
   type WebhookOptions,
 } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
-import { createPod, createRequest, findWorkload, isCustomGroup } from "@gatewright/core/k8s";
-import { indexClusterObjects, parseInterceptors } from "@gatewright/simulator";
+import { createPod, createRequest, isCustomGroup } from "@gatewright/core/k8s";
+import { type ClusterObjects, indexClusterObjects, parseInterceptors } from "@gatewright/simulator";
 import { createsPods, createTemplateIndex, WORKLOADS } from "./future-pods.ts";
 import { listInPages } from "./list-in-pages.ts";
+import { FindingsCollector, getOwner, type ScanReport, type UnlistedResource } from "./scan-report.ts";
 import { creationRules, getResources, selectWebhooks } from "./select-webhooks.ts";
 import { withoutServerFields } from "./server-fields.ts";
-import { type Finding, type Reviews, startReviews } from "./start-reviews.ts";
-
-/** Objects of one workload that a plugin denies for the same reason. */
-export interface Violation {
-  readonly plugin: string;
-  /** With `warn` or `audit`, the objects would be denied if this plugin were enforced, and no other changed. */
-  readonly enforcement: Enforcement;
-  /** Empty for objects without a namespace. */
-  readonly namespace: string;
-  /** `Deployment/web`. Without a controller, the object itself. */
-  readonly owner: string;
-  readonly message: string;
-  /** `Pod/web-1-a` */
-  readonly objects: string[];
-}
-
-/** Workloads whose new Pods a plugin would change in the same way. */
-export interface PodChange {
-  readonly plugin: string;
-  /** `spec.securityContext.runAsUser: 1234` */
-  readonly change: string;
-  /** `shop/Deployment/web` */
-  readonly workloads: string[];
-}
-
-/** Objects for which a plugin returned the same warning. */
-export interface ScanWarning {
-  readonly plugin: string;
-  readonly message: string;
-  /** `shop/Pod/web-1-a` */
-  readonly objects: string[];
-}
-
-/** Objects that a plugin could not check for the same reason. */
-export interface ScanError {
-  readonly plugin: string;
-  readonly message: string;
-  readonly objects: string[];
-}
-
-/** A resource whose objects were not checked, or only some of them. */
-export interface UnlistedResource {
-  /** `example.com/v1/widgets` */
-  readonly resource: string;
-  readonly message: string;
-}
-
-/** The results of `scanCluster`, grouped by plugin and message. */
-export interface ScanReport {
-  /** Number of objects that at least one webhook would receive. */
-  readonly checked: number;
-  readonly violations: readonly Violation[];
-  readonly podChanges: readonly PodChange[];
-  readonly errors: readonly ScanError[];
-  readonly warnings: readonly ScanWarning[];
-  /** Plugins that did not run, because they have a controller. */
-  readonly pluginsWithController: readonly string[];
-  readonly unlisted: readonly UnlistedResource[];
-}
+import { type Reviews, startReviews } from "./start-reviews.ts";
 
 /** Selects the plugins that `scanCluster` runs, and the objects that they get. */
 export interface ScanOptions {
@@ -94,15 +37,11 @@ export interface ScanOptions {
   readonly watchdog?: boolean;
 }
 
-/**
- * Receives the results for one object, or undefined if no webhook receives the object. For a workload, they can be the
- * results for a new Pod.
- */
-type OnReview = (object: KubernetesObject, findings: readonly Finding[] | undefined, isPod: boolean) => void;
-
 const PODS = "v1/pods";
+const PROGRESS_INTERVAL = 1000;
 
 const READY_TIMEOUT_MS = 30_000;
+const READY_POLL_MS = 50;
 /** Every cache is unready while it fills, so the reasons are only shown after this time. */
 const WARM_UP_MS = 10_000;
 
@@ -114,61 +53,125 @@ const WARM_UP_MS = 10_000;
  * @throws Error if the namespace does not exist
  */
 export async function scanCluster(connection: ClusterConnection, options: ScanOptions): Promise<ScanReport> {
-  const findings = createFindings();
-  const { webhooks, namespace } = options;
-  const { selected, pluginsWithController } = await selectWebhooks(webhooks);
-  const rules = Object.keys(selected).length === 0 ? [] : creationRules(await describeServer({ webhooks: selected }));
-  const list = (resource: string, within?: string) => {
-    options.showProgress(`reading ${resource}`);
-    return listInPages(connection, resource, { namespace: within });
-  };
-  const unlisted = new Map<string, UnlistedResource>();
-  // One resource must not stop the others, for example if its conversion webhook is down.
-  const read = async function* (resource: string, within?: string) {
-    try {
-      yield* list(resource, within);
-    } catch (error) {
-      unlisted.set(resource, { resource, message: (error as Error).message });
+  return new ClusterScan(connection, options).run();
+}
+
+class ClusterScan {
+  readonly #connection: ClusterConnection;
+  readonly #options: ScanOptions;
+  readonly #findings = new FindingsCollector();
+  readonly #unlisted = new Map<string, UnlistedResource>();
+
+  constructor(connection: ClusterConnection, options: ScanOptions) {
+    this.#connection = connection;
+    this.#options = options;
+  }
+
+  async run(): Promise<ScanReport> {
+    const { webhooks, namespace } = this.#options;
+    const { selected, pluginsWithController } = await selectWebhooks(webhooks);
+    const rules = Object.keys(selected).length === 0 ? [] : creationRules(await describeServer({ webhooks: selected }));
+    const clusterObjects = await this.#readClusterObjects(rules);
+    if (rules.length > 0) {
+      const reviews = await this.#startPlugins(selected, clusterObjects);
+      try {
+        const resources = getResources(rules, clusterObjects, namespace);
+        const username = await this.#connection.username();
+        await untilReady(reviews, this.#options);
+        await this.#checkObjects(resources, reviews, username);
+      } finally {
+        await reviews.close();
+      }
     }
-  };
-  const namespaces =
-    namespace === undefined
-      ? await collectWithoutDetails(list("v1/namespaces"))
-      : [await existingNamespace(connection, namespace)];
-  const hasCustom = rules.some((rule) => rule.apiGroups.some((group) => group === "*" || isCustomGroup(group)));
-  const definitions = hasCustom
-    ? await collectWithoutDetails(read("apiextensions.k8s.io/v1/customresourcedefinitions"))
-    : [];
-  const objects = [...namespaces, ...definitions].map((object) => ({ object }));
-  const clusterObjects = indexClusterObjects({ objects, complete: true });
-  if (rules.length > 0) {
-    const interceptors = parseInterceptors(options.configurations.map((object) => ({ object })));
+    return { ...this.#findings.toReport(), pluginsWithController, unlisted: [...this.#unlisted.values()] };
+  }
+
+  /** Reads the Namespaces and CustomResourceDefinitions that are needed to match webhooks. */
+  async #readClusterObjects(rules: readonly Rule[]): Promise<ClusterObjects> {
+    const { namespace } = this.#options;
+    const namespaces =
+      namespace === undefined
+        ? await collectWithoutDetails(this.#list("v1/namespaces"))
+        : [await getNamespace(this.#connection, namespace)];
+    const hasCustom = rules.some((rule) => rule.apiGroups.some((group) => group === "*" || isCustomGroup(group)));
+    const definitions = hasCustom
+      ? await collectWithoutDetails(this.#tryList("apiextensions.k8s.io/v1/customresourcedefinitions"))
+      : [];
+    const objects = [...namespaces, ...definitions].map((object) => ({ object }));
+    return indexClusterObjects({ objects, complete: true });
+  }
+
+  #startPlugins(selected: ScanOptions["webhooks"], objects: ClusterObjects): Promise<Reviews> {
+    const { webhooks, configurations, conversions, watchdog, log } = this.#options;
+    const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
     // Plugins also see the selectors of webhooks that aren't part of the scan.
     const otherNamespaceSelectors = Object.fromEntries(
       Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>
         namespaceSelector === undefined ? [] : [[name, namespaceSelector]],
       ),
     );
-    const reviews = await startReviews(
+    const cluster = readOnly(this.#connection, this.#options);
+    return startReviews(
       selected,
-      {
-        cluster: readOnly(connection, options),
-        otherNamespaceSelectors,
-        watchdog: options.watchdog,
-        ...(options.log && { log: options.log }),
-      },
-      { interceptors, objects: clusterObjects, conversions: options.conversions },
+      { cluster, otherNamespaceSelectors, watchdog, ...(log && { log }) },
+      { interceptors, objects, conversions },
     );
-    try {
-      const resources = getResources(rules, clusterObjects, namespace);
-      const username = await connection.username();
-      await untilReady(reviews, options);
-      await checkObjects({ ...options, reviews, username, resources, read, onReview: findings.add });
-    } finally {
-      await reviews.close();
+  }
+
+  /** Reviews the Pods that workloads would create, and then the existing objects. */
+  async #checkObjects(resources: ReadonlySet<string>, reviews: Reviews, username: string): Promise<void> {
+    const check = async (resource: string, object: KubernetesObject, reportedAs = object) => {
+      const request = createRequest({
+        operation: "CREATE",
+        resource,
+        userInfo: getKubelet(object) ?? { username, groups: ["system:authenticated"] },
+        object: withoutServerFields(object),
+        oldObject: null,
+      });
+      const findings = await reviews.review(request);
+      if (findings !== undefined) this.#findings.add(reportedAs, findings, { isPod: resource === PODS });
+    };
+    const templates = createTemplateIndex();
+    for (const resource of resources.has(PODS) ? WORKLOADS : []) {
+      for await (const workload of this.#listActive(resource)) {
+        if (!createsPods(workload)) continue;
+        const pod = createPod(workload as unknown as AdmissionObject) as unknown as KubernetesObject;
+        templates.add(workload, pod);
+        // Drop the owner, so that the report names the workload instead of an operator's custom resource.
+        const metadata = { ...workload.metadata, ownerReferences: [] };
+        await check(PODS, pod, { ...workload, metadata });
+      }
+    }
+    for (const resource of resources) {
+      for await (const object of this.#listActive(resource)) {
+        if (resource === PODS && !templates.needsReview(object, getOwner(object))) continue;
+        await check(resource, object);
+      }
     }
   }
-  return { ...findings.report(), pluginsWithController, unlisted: [...unlisted.values()] };
+
+  /** Yields the objects in the scanned namespaces that aren't terminating. */
+  async *#listActive(resource: string): AsyncIterable<KubernetesObject> {
+    let count = 0;
+    for await (const object of this.#tryList(resource, this.#options.namespace)) {
+      if (++count % PROGRESS_INTERVAL === 0) this.#options.showProgress(`checked ${count} ${resource}`);
+      if (object.metadata?.deletionTimestamp === undefined) yield object;
+    }
+  }
+
+  /** Records an error instead of throwing it, so that one broken conversion webhook, say, doesn't stop the scan. */
+  async *#tryList(resource: string, namespace?: string): AsyncIterable<KubernetesObject> {
+    try {
+      yield* this.#list(resource, namespace);
+    } catch (error) {
+      this.#unlisted.set(resource, { resource, message: (error as Error).message });
+    }
+  }
+
+  #list(resource: string, namespace?: string): AsyncIterable<KubernetesObject> {
+    this.#options.showProgress(`reading ${resource}`);
+    return listInPages(this.#connection, resource, { namespace });
+  }
 }
 
 async function collectWithoutDetails(objects: AsyncIterable<KubernetesObject>): Promise<KubernetesObject[]> {
@@ -177,7 +180,7 @@ async function collectWithoutDetails(objects: AsyncIterable<KubernetesObject>): 
   return found;
 }
 
-/** Returns a Namespace or a CustomResourceDefinition without its large fields, which select no webhooks. */
+/** Drops the large fields of a Namespace or CustomResourceDefinition, which webhook matching doesn't need. */
 function withoutDetails({ metadata, ...object }: KubernetesObject): KubernetesObject {
   const { name = "", labels = {} } = metadata ?? {};
   const spec = object.spec as { versions?: readonly object[] } | undefined;
@@ -185,58 +188,10 @@ function withoutDetails({ metadata, ...object }: KubernetesObject): KubernetesOb
   return { ...object, metadata: { name, labels }, spec: { ...spec, versions } };
 }
 
-async function existingNamespace(connection: ClusterConnection, name: string): Promise<KubernetesObject> {
+async function getNamespace(connection: ClusterConnection, name: string): Promise<KubernetesObject> {
   const found = await connection.get("v1/namespaces", name);
   if (found !== undefined) return found;
   throw new Error(`the namespace "${name}" does not exist`);
-}
-
-interface ObjectsToCheck extends ScanOptions {
-  readonly reviews: Reviews;
-  /** User name in the requests that the plugins receive. */
-  readonly username: string;
-  readonly resources: ReadonlySet<string>;
-  read(resource: string, namespace?: string): AsyncIterable<KubernetesObject>;
-  readonly onReview: OnReview;
-}
-
-async function checkObjects(options: ObjectsToCheck): Promise<void> {
-  const { namespace, showProgress, reviews, username, resources, read, onReview } = options;
-  const userInfo = { username, groups: ["system:authenticated"] };
-  const check = async (object: KubernetesObject, created: string, next: KubernetesObject) => {
-    const request = createRequest({
-      operation: "CREATE",
-      resource: created,
-      userInfo: getKubelet(next) ?? userInfo,
-      object: withoutServerFields(next),
-      oldObject: null,
-    });
-    onReview(object, await reviews.review(request), created === PODS);
-  };
-  const readAll = async function* (resource: string) {
-    let count = 0;
-    for await (const object of read(resource, namespace)) {
-      if (++count % 1000 === 0) showProgress(`checked ${count} ${resource}`);
-      if (object.metadata?.deletionTimestamp === undefined) yield object;
-    }
-  };
-  const templates = createTemplateIndex();
-  for (const resource of resources.has(PODS) ? WORKLOADS : []) {
-    for await (const workload of readAll(resource)) {
-      if (!createsPods(workload)) continue;
-      const pod = createPod(workload as unknown as AdmissionObject) as unknown as KubernetesObject;
-      templates.add(workload, pod);
-      // The results name the workload, and not an operator's object that owns it.
-      const metadata = { ...workload.metadata, ownerReferences: [] };
-      await check({ ...workload, metadata }, PODS, pod);
-    }
-  }
-  for (const resource of resources) {
-    for await (const object of readAll(resource)) {
-      if (resource === PODS && !templates.needsReview(object, getOwner(object))) continue;
-      await check(object, resource, object);
-    }
-  }
 }
 
 /** Returns the user that creates the mirror Pod of a static Pod. */
@@ -246,31 +201,19 @@ function getKubelet({ metadata, ...pod }: KubernetesObject) {
   return { username: `system:node:${nodeName}`, groups: ["system:nodes", "system:authenticated"] };
 }
 
-function formatOwner(object: KubernetesObject): string {
-  const { kind, name } = getOwner(object);
-  return `${kind}/${name}`;
-}
-
-/** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
-function getOwner(object: KubernetesObject): { apiVersion: string; kind: string; name: string } {
-  const workload = findWorkload({ object: object as unknown as AdmissionObject, oldObject: null });
-  const { apiVersion = "", kind, name = "" } = workload ?? { ...object, name: object.metadata?.name };
-  return { apiVersion, kind, name };
-}
-
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
 function readOnly(connection: ClusterConnection, { server }: ScanOptions): ClusterConnection {
   const reject = () => Promise.reject(new Error("gatewright review --cluster is read-only"));
   return {
     url: connection.url,
     namespace: server?.namespace ?? connection.namespace,
-    username: async (...call) => server?.username ?? connection.username(...call),
-    listResources: (...call) => connection.listResources(...call),
-    get: (...call) => connection.get(...call),
-    list: (...call) => connection.list(...call),
-    watch: (...call) => connection.watch(...call),
-    // The API server does not store the SubjectAccessReviews of `context.can`.
-    create: (resource, ...call) => (resource === ACCESS_REVIEWS ? connection.create(resource, ...call) : reject()),
+    username: async (...args) => server?.username ?? connection.username(...args),
+    listResources: (...args) => connection.listResources(...args),
+    get: (...args) => connection.get(...args),
+    list: (...args) => connection.list(...args),
+    watch: (...args) => connection.watch(...args),
+    // Allow the SubjectAccessReviews of `context.can`, because the API server doesn't store them.
+    create: (resource, ...args) => (resource === ACCESS_REVIEWS ? connection.create(resource, ...args) : reject()),
     update: reject,
     apply: reject,
     delete: reject,
@@ -286,55 +229,6 @@ async function untilReady(reviews: Reviews, { showProgress }: ScanOptions): Prom
     const elapsed = performance.now() - startedAt;
     if (unready.length === 0 || elapsed > READY_TIMEOUT_MS) return;
     showProgress(`waiting for ${elapsed < WARM_UP_MS ? "the plugins to become ready" : unready.join(", ")}`);
-    await delay(50);
+    await delay(READY_POLL_MS);
   }
-}
-
-/** Collects the results of plugins for the report of `gatewright review --cluster`, and combines equal ones. */
-function createFindings() {
-  const violations = new Map<string, Violation>();
-  const podChanges = new Map<string, PodChange>();
-  const errors = new Map<string, ScanError>();
-  const warnings = new Map<string, ScanWarning>();
-  let checked = 0;
-  return {
-    add(object: KubernetesObject, findings: readonly Finding[] | undefined, isPod: boolean): void {
-      if (findings === undefined) return;
-      checked++;
-      const { name = "", namespace = "" } = object.metadata ?? {};
-      const label = `${object.kind}/${name}`;
-      const owner = formatOwner(object);
-      const place = (objectName: string) => (namespace === "" ? objectName : `${namespace}/${objectName}`);
-      for (const { kind, plugin, enforcement, message } of findings) {
-        if (kind === "denial") {
-          addOnce(known(violations, { plugin, enforcement, namespace, owner, message, objects: [] }).objects, label);
-        } else if (kind === "error") {
-          known(errors, { plugin, message, objects: [] }).objects.push(place(label));
-        } else if (kind === "warning") {
-          addOnce(known(warnings, { plugin, message, objects: [] }).objects, place(label));
-        } else if (isPod) {
-          addOnce(known(podChanges, { plugin, change: message, workloads: [] }).workloads, place(owner));
-        }
-      }
-    },
-    report: () => ({
-      checked,
-      violations: [...violations].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, violation]) => violation),
-      podChanges: [...podChanges.values()],
-      errors: [...errors.values()],
-      warnings: [...warnings.values()],
-    }),
-  };
-}
-
-function addOnce(list: string[], text: string): void {
-  if (!list.includes(text)) list.push(text);
-}
-
-/** Returns the entry with the same problem as `added`. If there is no such entry, stores and returns `added`. */
-function known<T>(entries: Map<string, T>, added: T): T {
-  const key = JSON.stringify(added);
-  const found = entries.get(key) ?? added;
-  entries.set(key, found);
-  return found;
 }

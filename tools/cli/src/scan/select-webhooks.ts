@@ -74,8 +74,8 @@ export function getEnforcement(webhooks: Webhooks, endpoint: WebhookEndpoint, pl
 }
 
 /**
- * Removes the plugins for which `isSelected` returns false, and then the webhooks without plugins. The result has the
- * names of the registered webhooks, because a plugin that selects other versions gets a separate webhook.
+ * Keeps only the selected plugins, and drops webhooks that become empty. The result is keyed by registered webhook
+ * name, which differs from the configured name for a plugin that gets a separate webhook for its API versions.
  */
 export async function filterPlugins(
   webhooks: Readonly<Record<string, WebhookOptions>>,
@@ -86,12 +86,12 @@ export async function filterPlugins(
     const { endpoints } = await describeServer({ webhooks: { [name]: webhook } });
     const plugins: PluginEntry[] = [];
     for (const entry of webhook.plugins.map(getEntry)) {
-      const own = { [name]: withPlugins(webhook, [entry]) };
-      if (isSelected(entry, await describeServer({ webhooks: own }))) plugins.push(entry);
+      const isolated = { [name]: withPlugins(webhook, [entry]) };
+      if (isSelected(entry, await describeServer({ webhooks: isolated }))) plugins.push(entry);
     }
-    const getRegistered = ({ plugin }: PluginEntry) =>
+    const getRegisteredName = ({ plugin }: PluginEntry) =>
       endpoints.find((endpoint) => endpoint.plugins.includes(plugin.name))?.name ?? name;
-    for (const [registered, entries] of Map.groupBy(plugins, getRegistered)) {
+    for (const [registered, entries] of Map.groupBy(plugins, getRegisteredName)) {
       selected[registered] = withPlugins(webhook, entries);
     }
   }
@@ -134,7 +134,7 @@ export function getResources(
     const { versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
     const selected = rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
-    // A plugin for all versions also accepts the version that another plugin selects.
+    // Prefer a version that a rule names explicitly, because plugins that select all versions accept it too.
     const version =
       versions.find((candidate) => selected.includes(candidate)) ?? (selected.includes("*") ? versions[0] : undefined);
     if (version !== undefined) found.add(resourceKey(served, version));

@@ -2,7 +2,7 @@ import type { KubernetesObject } from "@gatewright/core";
 
 const WRITTEN_BY_SERVER = ["uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"];
 
-/** Returns an object without the fields that nobody can set in a new one, or that the scheduler writes. */
+/** Removes the fields that a client can't set on creation, and a Pod's `nodeName`, which the scheduler sets. */
 export function withoutServerFields(existing: KubernetesObject): KubernetesObject {
   const { status: _, ...object } = existing;
   const metadata = without(existing.metadata, WRITTEN_BY_SERVER);

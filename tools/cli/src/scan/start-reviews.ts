@@ -49,36 +49,42 @@ export async function startReviews(
   );
 
   const pipelines: Pipeline[] = [];
-  const close = async () => void (await Promise.all(pipelines.map((pipeline) => pipeline.close())));
+  const close = async () => {
+    await Promise.all(pipelines.map((pipeline) => pipeline.close()));
+  };
   const start = async (selected: Webhooks) => {
     const pipeline = await createPipeline({ ...pipelineOptions, webhooks: selected, reconcile: false });
     pipelines.push(pipeline);
     return createRequestReview({ ...reviewOptions, reviewers: [...pipeline.reviewers.values()] });
   };
   try {
-    const reviewToday = await start(withEnforced(webhooks, (name) => !isMutator(name)));
-    // Other mutators that are not enforced stay, because they can have `alwaysApply`.
+    const reviewBaseline = await start(withEnforced(webhooks, (name) => !isMutator(name)));
+    // Keep the other unenforced mutators, because they can have `alwaysApply`.
     const effective = await filterPlugins(
       webhooks,
       ({ plugin, enforcement }) => enforcement === "enforce" || isMutator(plugin.name),
     );
-    const attempts: { plugin: string; enforcement: Enforcement; review: typeof reviewToday }[] = [];
+    const scenarios: { plugin: string; enforcement: Enforcement; review: typeof reviewBaseline }[] = [];
     for (const [plugin, enforcement] of unenforced) {
-      attempts.push({ plugin, enforcement, review: await start(withEnforced(effective, (name) => name === plugin)) });
+      scenarios.push({ plugin, enforcement, review: await start(withEnforced(effective, (name) => name === plugin)) });
     }
     return {
       async review(request) {
-        const { calls } = await reviewToday(request);
+        const { calls } = await reviewBaseline(request);
         if (calls.length === 0) return undefined;
-        const today = toFindings(webhooks, calls);
-        const findings = today.filter(({ plugin, enforcement }) => enforcement === "enforce" || !isMutator(plugin));
-        for (const { review, ...mutator } of attempts) {
+        const baseline = toFindings(webhooks, calls);
+        const findings = baseline.filter(({ plugin, enforcement }) => enforcement === "enforce" || !isMutator(plugin));
+        for (const { review, ...mutator } of scenarios) {
           if (!calls.some(({ endpoint }) => endpoint.plugins.includes(mutator.plugin))) continue;
-          findings.push(...getEffects(mutator, today, toFindings(effective, (await review(request)).calls)));
+          const ifEnforced = await review(request);
+          findings.push(...getEffects(mutator, baseline, toFindings(effective, ifEnforced.calls)));
         }
         return findings;
       },
-      unready: async () => [...new Set((await Promise.all(pipelines.map((pipeline) => pipeline.unready()))).flat())],
+      async unready() {
+        const names = await Promise.all(pipelines.map((pipeline) => pipeline.unready()));
+        return [...new Set(names.flat())];
+      },
       close,
     };
   } catch (error) {
@@ -90,10 +96,10 @@ export async function startReviews(
 /** Returns the results of a mutator in the review that enforces it, and the new denials and errors of other plugins. */
 function getEffects(
   mutator: Pick<Finding, "plugin" | "enforcement">,
-  today: readonly Finding[],
+  baseline: readonly Finding[],
   ifEnforced: readonly Finding[],
 ): Finding[] {
-  const known = new Set(today.map(getKey));
+  const known = new Set(baseline.map(getKey));
   return ifEnforced.flatMap((finding) => {
     const { kind, plugin, enforcement, message } = finding;
     if (enforcement !== "enforce") return plugin === mutator.plugin ? [finding] : [];
@@ -110,14 +116,15 @@ function toFindings(webhooks: Webhooks, calls: readonly WebhookCall[]): Finding[
     const add = (kind: Finding["kind"], plugin: string, message: string) =>
       findings.push({ kind, plugin, enforcement: getEnforcement(webhooks, endpoint, plugin), message });
     for (const denial of denials) add(isUndecided(denial) ? "error" : "denial", denial.plugin, formatDenial(denial));
-    for (const { plugin, cause } of errors)
+    for (const { plugin, cause } of errors) {
       add("error", plugin, cause instanceof Error ? cause.message : inspect(cause));
+    }
     for (const { plugin, message } of warnedBy) add("warning", plugin, message);
     for (const { plugin, patch } of changes) {
       if (changedBy.includes(plugin)) add("change", plugin, formatPatch(patch));
     }
   }
-  // A webhook that is called a second time repeats its results.
+  // Deduplicate, because a reinvoked webhook repeats its findings.
   return [...new Map(findings.map((finding) => [getKey(finding), finding])).values()];
 }
 

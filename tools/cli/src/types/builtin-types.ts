@@ -40,7 +40,8 @@ type Fields = ReadonlyMap<string, { readonly type: string; readonly optional: bo
 
 const interfaces = new Map(["core/v1", "meta/v1"].flatMap(readInterfaces));
 
-// The declarations are generated, so each field is one line. A table of our own would be a second copy of them.
+// Read the fields from the declarations instead of duplicating them in a table. A regular expression is enough, because
+// they are generated with one field per line.
 function readInterfaces(module: string): [name: string, fields: Fields][] {
   const url = import.meta.resolve(`@gatewright/kubernetes-types/${module}`).replace(/\.js$/, ".d.ts");
   const declarations = readFileSync(new URL(url), "utf8").matchAll(/^export interface (\w+) \{$(.*?)^\}/gms);
@@ -69,7 +70,7 @@ function hasType(schema: Schema, type: string): boolean {
     const words = schema.enum.map((word) => JSON.stringify(word));
     return isDeepStrictEqual(new Set(words), new Set(type.split(" | ")));
   }
-  // controller-gen writes at most five fields of the metadata of an ephemeral volume.
+  // Accept any object, because controller-gen writes at most five fields of an ephemeral volume's metadata.
   if (type === "ObjectMeta") return schema.type === "object";
   if (type === "Quantity" || type === "IntOrString") {
     return schema["x-kubernetes-int-or-string"] === true || schema.type === "string";
@@ -80,7 +81,9 @@ function hasType(schema: Schema, type: string): boolean {
   if (valueType !== undefined) return hasMemberType(schema.additionalProperties, valueType);
   const fields = interfaces.get(type);
   if (fields !== undefined) return hasFields(schema, fields);
-  return (schema.type === "integer" ? "number" : schema.type) === (type.includes('"') ? "string" : type);
+  const isStringUnion = type.includes('"');
+  if (isStringUnion) return schema.type === "string";
+  return type === (schema.type === "integer" ? "number" : schema.type);
 }
 
 function hasMemberType(schema: Schema | boolean | undefined, type: string): boolean {

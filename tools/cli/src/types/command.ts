@@ -41,8 +41,9 @@ async function writeTypes(terminal: Terminal, crds: readonly string[], options: 
     throw new CommandError("--kubeconfig and --context need --cluster", exitCodes.wrongUsage);
   }
   const { fetchDefinitions, readDefinitions } = await import("./read-definitions.ts");
-  const { MARK, typesFile } = await import("./types-file.ts");
-  const text = typesFile(await (cluster ? fetchDefinitions(terminal, crds, options) : readDefinitions(terminal, crds)));
+  const { GENERATED_HEADER, typesFile } = await import("./types-file.ts");
+  const definitions = cluster ? await fetchDefinitions(terminal, crds, options) : await readDefinitions(terminal, crds);
+  const text = typesFile(definitions);
   if (out === undefined) {
     terminal.stdout.write(text);
     return;
@@ -50,12 +51,12 @@ async function writeTypes(terminal: Terminal, crds: readonly string[], options: 
   // If the file exists but cannot be read, writing reports the reason.
   const existing = await readFile(resolve(terminal.cwd, out), "utf8").catch(() => undefined);
   if (check) {
-    // On Windows, git can change the line endings.
+    // Ignore line endings, which git can change on Windows.
     if (existing?.replaceAll("\r\n", "\n") === text) return;
     const state = existing === undefined ? "does not exist" : "is out of date";
     throw new CommandError(`${out} ${state}: run this command without --check`, exitCodes.rejected);
   }
-  if (existing && !existing.includes(MARK)) {
+  if (existing && !existing.includes(GENERATED_HEADER)) {
     throw new CommandError(
       `${out} was not written by gatewright types: delete it, or choose another file`,
       exitCodes.rejected,

@@ -1,5 +1,5 @@
-const WIDTH = 98;
-const LONGEST = 240;
+const LINE_WIDTH = 98;
+const MAX_SUMMARY_LENGTH = 240;
 
 /**
  * Creates a JSDoc comment from the first paragraph of a schema's description.
@@ -9,17 +9,17 @@ const LONGEST = 240;
 export function docComment(description: string | undefined, indent = ""): string {
   const text = (description ?? "").replaceAll("*/", "*\\/");
   const [first = ""] = text.split(/\n\s*\n/);
-  const deprecation = /\bDeprecated: (.*)/.exec(flat(text))?.[1];
-  const lines = wrap(firstSentences(withoutTrailers(flat(first))), WIDTH - indent.length);
+  const deprecation = /\bDeprecated: (.*)/.exec(collapseWhitespace(text))?.[1];
+  const lines = wrap(truncateAtSentence(withoutTrailers(collapseWhitespace(first))), LINE_WIDTH - indent.length);
   if (deprecation !== undefined) {
-    lines.push(...wrap(`@deprecated ${firstSentence(deprecation)}`, WIDTH - indent.length));
+    lines.push(...wrap(`@deprecated ${firstSentence(deprecation)}`, LINE_WIDTH - indent.length));
   }
   if (lines.length === 0) return "";
   if (lines.length === 1) return `${indent}/** ${lines[0]} */\n`;
   return [`${indent}/**`, ...lines.map((line) => `${indent} * ${line}`), `${indent} */\n`].join("\n");
 }
 
-function flat(text: string): string {
+function collapseWhitespace(text: string): string {
   return text.replaceAll(/\s+/g, " ").trim();
 }
 
@@ -31,10 +31,10 @@ function withoutTrailers(paragraph: string): string {
     .trim();
 }
 
-function firstSentences(paragraph: string): string {
-  if (paragraph.length <= LONGEST) return paragraph;
+function truncateAtSentence(paragraph: string): string {
+  if (paragraph.length <= MAX_SUMMARY_LENGTH) return paragraph;
   const ends = [...paragraph.matchAll(/\.(?= [A-Z])/g)].map(({ index }) => index + 1);
-  const end = ends.findLast((index) => index <= LONGEST) ?? ends[0];
+  const end = ends.findLast((index) => index <= MAX_SUMMARY_LENGTH) ?? ends[0];
   return paragraph.slice(0, end);
 }
 
@@ -46,7 +46,7 @@ function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(" ").filter((part) => part !== "")) {
     const line = lines.at(-1);
-    // A line that starts with @ would begin a JSDoc tag.
+    // Never wrap before an @, which would start a JSDoc tag.
     if (line === undefined || (line.length + word.length >= width && !word.startsWith("@"))) {
       lines.push(word);
     } else {

@@ -7,6 +7,8 @@ import { oneLine } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { type Definition, parseDefinition } from "./definition.ts";
 
+const MAX_LISTED_KINDS = 5;
+
 /**
  * Reads the CustomResourceDefinitions in files, folders and standard input (`-`). Skips other objects, because an
  * operator's manifests contain both.
@@ -14,19 +16,23 @@ import { type Definition, parseDefinition } from "./definition.ts";
  * @throws CommandError if a path has no definition, or if two definitions of one resource differ
  */
 export async function readDefinitions(terminal: Terminal, paths: readonly string[]): Promise<Definition[]> {
-  const fail = (message: string) => new CommandError(oneLine(message), exitCodes.wrongUsage);
+  const usageError = (message: string) => new CommandError(oneLine(message), exitCodes.wrongUsage);
   const found = new Map<string, { definition: Definition; file: string }>();
   for (const path of paths) {
     const source = path === "-" ? "standard input" : path;
     const { objects, errors } = await readManifests(terminal, [path]);
-    for (const { place, message } of errors) throw fail(`${place.file}:${place.line}:${place.column}: ${message}`);
+    const [error] = errors;
+    if (error !== undefined) {
+      const { file, line, column } = error.place;
+      throw usageError(`${file}:${line}:${column}: ${error.message}`);
+    }
     const crds = objects.filter(({ object }) => getPath(object, "kind") === "CustomResourceDefinition");
     if (crds.length === 0) {
       const kinds = new Set(
         objects.map(({ object }) => getPath(object, "kind")).filter((kind) => typeof kind === "string"),
       );
-      const others = kinds.size === 0 ? "" : `, only ${[...kinds].slice(0, 5).join(", ")}`;
-      throw fail(
+      const others = kinds.size === 0 ? "" : `, only ${[...kinds].slice(0, MAX_LISTED_KINDS).join(", ")}`;
+      throw usageError(
         `${source} has no CustomResourceDefinition${others}: specify the file that defines the resource, or use --cluster`,
       );
     }
@@ -35,7 +41,7 @@ export async function readDefinitions(terminal: Terminal, paths: readonly string
       const name = `${definition.plural}.${definition.group}`;
       const earlier = found.get(name);
       if (earlier !== undefined && !isDeepStrictEqual(earlier.definition, definition)) {
-        throw fail(`${earlier.file} and ${file} have different definitions of ${name}: specify only one of them`);
+        throw usageError(`${earlier.file} and ${file} have different definitions of ${name}: specify only one of them`);
       }
       found.set(name, { definition, file });
     }
@@ -56,8 +62,8 @@ export async function fetchDefinitions(
   return withCluster(terminal, options, async (connection) => {
     const definitions: Definition[] = [];
     for (const name of new Set(names)) {
-      const isName = /^[a-z\d-]+(?:\.[a-z\d-]+)+$/.test(name);
-      const object = isName && (await connection.get("apiextensions.k8s.io/v1/customresourcedefinitions", name));
+      const isValidName = /^[a-z\d-]+(?:\.[a-z\d-]+)+$/.test(name);
+      const object = isValidName && (await connection.get("apiextensions.k8s.io/v1/customresourcedefinitions", name));
       if (!object) {
         const message = `the cluster has no CustomResourceDefinition ${oneLine(name)}: kubectl get crds lists the names`;
         throw new CommandError(message, exitCodes.wrongUsage);

@@ -52,6 +52,7 @@ function toPlainType(schema: Schema, toMemberType: (schema: Schema) => string): 
   if (schema.type === "integer") return "number";
   if (schema.type === "array") {
     const item = toMemberType(schema.items ?? {});
+    // An object literal can contain unions, so it is a union itself only if something follows its last brace.
     const isUnion = item.startsWith("{") ? !item.endsWith("}") : item.includes(" | ");
     return isUnion ? `(${item})[]` : `${item}[]`;
   }

@@ -4,55 +4,67 @@ import { docComment } from "./doc-comment.ts";
 import { type Field, fieldText, isPresent, type Schema, toType } from "./schema.ts";
 
 /** The first line of a generated file. It has no version and no path, so that `--check` depends only on the CRDs. */
-export const MARK = "// Generated from CustomResourceDefinitions by `gatewright types`. Do not edit.";
+export const GENERATED_HEADER = "// Generated from CustomResourceDefinitions by `gatewright types`. Do not edit.";
 
 /** Returns a module that exports a type for each version, such as `CronTabV1`, and adds them to `Kinds`. */
 export function typesFile(definitions: readonly Definition[]): string {
-  const file: File = { used: new Set(), names: new Set(), repeated: findRepeated(definitions), shared: new Map() };
+  const file: FileState = { used: new Set(), names: new Set(), repeated: findRepeated(definitions), shared: new Map() };
   const declarations: string[] = [];
-  const entries: Record<string, string[]> = { Kinds: [], Scopes: [], ServedOperations: [] };
-  const addEntry = (table: string, name: string, type: string) =>
-    entries[table]?.push(`  ${fieldText({ name, type })}`);
+  const tables: Tables = { Kinds: [], Scopes: [], ServedOperations: [] };
   const sortKey = ({ group, plural }: Definition) => `${group}/${plural}`;
 
   for (const definition of definitions.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))) {
-    const { group, kind, plural, scope } = definition;
+    const { group, kind } = definition;
     const isAmbiguous = definitions.some((other) => other.kind === kind && other.group !== group);
     for (const version of definition.versions) {
       const name = claimName(file.names, toPascalCase(`${isAmbiguous ? group : ""}-${kind}-${version.name}`));
       declarations.push(...declareVersion(name, definition, version, file));
-      const key = `${group}/${version.name}/${plural}`;
-      addEntry("Kinds", key, name);
-      // A conversion needs the type of a version that is not served. No plugin gets a request in this version.
-      if (!version.served) {
-        addEntry("ServedOperations", key, "never");
-        continue;
-      }
-      addEntry("Scopes", key, `"${scope}"`);
-      for (const subresource of version.subresources) {
-        addEntry(
-          "Kinds",
-          `${key}/${subresource}`,
-          subresource === "scale" ? 'Kinds["apps/v1/deployments/scale"]' : name,
-        );
-        addEntry("Scopes", `${key}/${subresource}`, `"${scope}"`);
-        addEntry("ServedOperations", `${key}/${subresource}`, '"UPDATE"');
-      }
+      addToTables(tables, name, definition, version);
     }
   }
 
-  const aliases = Object.entries(builtinTypes).filter(([name]) => file.used.has(name));
-  const tables = Object.entries(entries).filter(([, lines]) => lines.length > 0);
-  return [
-    `${MARK}\nimport type { ${aliases.length > 0 ? "Kinds, " : ""}ObjectMeta } from "@gatewright/core";\n`,
-    `declare module "@gatewright/core" {\n${tables.map(([name, lines]) => `  interface ${name} {\n${lines.join("")}  }\n`).join("")}}\n`,
-    ...declarations,
-    ...(aliases.length > 0 ? [aliases.map(([name, type]) => `type ${name} = ${type};\n`).join("")] : []),
-  ].join("\n");
+  const aliases = Object.entries(builtinTypes)
+    .filter(([name]) => file.used.has(name))
+    .map(([name, type]) => `type ${name} = ${type};\n`);
+  const imports = aliases.length > 0 ? "Kinds, ObjectMeta" : "ObjectMeta";
+  const header = `${GENERATED_HEADER}\nimport type { ${imports} } from "@gatewright/core";\n`;
+  const sections = [header, augmentationText(tables), ...declarations];
+  if (aliases.length > 0) sections.push(aliases.join(""));
+  return sections.join("\n");
+}
+
+/** The fields that the file adds to core's interfaces by declaration merging. */
+type Tables = Record<"Kinds" | "Scopes" | "ServedOperations", Field[]>;
+
+function addToTables(tables: Tables, type: string, { group, plural, scope }: Definition, version: Version): void {
+  const resource = `${group}/${version.name}/${plural}`;
+  tables.Kinds.push({ name: resource, type });
+  // A version that isn't served keeps its type for conversions, but has no operations that a plugin could select.
+  if (!version.served) {
+    tables.ServedOperations.push({ name: resource, type: "never" });
+    return;
+  }
+  tables.Scopes.push({ name: resource, type: `"${scope}"` });
+  for (const subresource of version.subresources) {
+    const name = `${resource}/${subresource}`;
+    tables.Kinds.push({ name, type: subresource === "scale" ? 'Kinds["apps/v1/deployments/scale"]' : type });
+    tables.Scopes.push({ name, type: `"${scope}"` });
+    tables.ServedOperations.push({ name, type: '"UPDATE"' });
+  }
+}
+
+function augmentationText(tables: Tables): string {
+  const interfaces = Object.entries(tables)
+    .filter(([, fields]) => fields.length > 0)
+    .map(([name, fields]) => {
+      const body = fields.map((field) => `  ${fieldText(field)}`).join("");
+      return `  interface ${name} {\n${body}  }\n`;
+    });
+  return `declare module "@gatewright/core" {\n${interfaces.join("")}}\n`;
 }
 
 /** The state of the file that is being written. */
-interface File {
+interface FileState {
   /** The built-in types that the file uses. */
   readonly used: Set<string>;
   /** The types that the file exports. */
@@ -70,10 +82,14 @@ function toInlineType(schema: Schema): string {
   return findBuiltinType(schema) ?? objectText(schema, getFields(schema, toInlineType));
 }
 
-// A CRD has no references, so it can have hundreds of copies of one type, such as a key of a Secret.
+/**
+ * Returns the nested types that occur more than once, so that each is declared only once. A CRD has no references, so
+ * it can contain hundreds of copies of a type such as a Secret key selector.
+ */
 function findRepeated(definitions: readonly Definition[]): Set<string> {
   const seen = new Set<string>();
   const repeated = new Set<string>();
+  // `getFields` is only used to walk the schemas here, so its result is discarded.
   const visit: ToNestedType = (schema) => {
     const text = toInlineType(schema);
     if (seen.has(text)) repeated.add(text);
@@ -88,7 +104,7 @@ function findRepeated(definitions: readonly Definition[]): Set<string> {
 }
 
 /** Declares the type of a version, and the types of its `spec` and `status`, such as `CronTabV1Spec`. */
-function declareVersion(name: string, { group, kind }: Definition, version: Version, file: File): string[] {
+function declareVersion(name: string, { group, kind }: Definition, version: Version, file: FileState): string[] {
   const { schema, subresources } = version;
   const parts: string[] = [];
   const declare = (field: string, body: string): string => {
@@ -104,14 +120,14 @@ function declareVersion(name: string, { group, kind }: Definition, version: Vers
   const toNestedType: ToNestedType = (object, field) => {
     const text = toInlineType(object);
     if (!text.startsWith("{") || !file.repeated.has(text)) return toOwnType(object);
-    // The names of the version's own spec and status are reserved.
+    // Prefix a nested spec or status, because the plain names are reserved for the top-level fields.
     const type = file.shared.get(text) ?? declare(field.replace(/^(?:spec|status)$/i, "nested-$&"), toOwnType(object));
     file.shared.set(text, type);
     return type;
   };
   const fields = getFields(schema, toOwnType)
     .filter((field) => !["apiVersion", "kind", "metadata"].includes(field.name))
-    // The API server removes the status of a new object before the validating webhooks, even a default status.
+    // Make the status optional, because the API server removes it from a new object, even if it has a default.
     .map((field) => (field.name === "status" && subresources.includes("status") ? { ...field, optional: true } : field))
     .map((field) => {
       if (!["spec", "status"].includes(field.name) || !/^\{.*\}$/s.test(field.type)) return field;
@@ -142,7 +158,7 @@ function getFields(parent: Schema, toNestedType: ToNestedType): Field[] {
     }
     return Object.keys(schema.properties ?? {}).length === 0 ? undefined : toNestedType(schema, fieldName);
   };
-  // An API server sorts the fields. A file and a cluster must give the same text.
+  // Sort the fields as the API server does, so that a file and a cluster produce the same output.
   const sorted = Object.entries(properties ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
   return sorted.map(([name, schema]) => ({
     name,
@@ -157,7 +173,7 @@ function objectText(schema: Schema, fields: readonly Field[]): string {
   return `{\n${fields.map(fieldText).join("")}${isOpen ? "  [key: string]: unknown;\n" : ""}}`;
 }
 
-// Tags such as @ts-expect-error instruct the compiler. Control characters can hide text in a terminal or in a review.
+/** Escapes tags, which could instruct the compiler, and removes control characters, which could hide text. */
 function getDescription({ description }: Schema): string | undefined {
   return description?.replaceAll(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, "").replaceAll(/(?<!\w)@/g, "\\@");
 }
@@ -167,7 +183,7 @@ function toPascalCase(text: string): string {
   return /^\d/.test(name) ? `_${name}` : name;
 }
 
-// TypeScript would merge two interfaces with the same name, such as those of the versions `v1` and `v-1`.
+/** Reserves a unique name. Otherwise, TypeScript would merge the interfaces of versions such as `v1` and `v-1`. */
 function claimName(names: Set<string>, wanted: string): string {
   let name = wanted;
   const isTaken = () =>

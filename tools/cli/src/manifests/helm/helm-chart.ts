@@ -1,6 +1,6 @@
 import { formatYaml } from "@gatewright/simulator/manifests";
 import type { Files } from "../../files/write-files.ts";
-import { comment, nameFiles } from "../files.ts";
+import { yamlComment, nameFiles } from "../files.ts";
 import type { Installation } from "../installation.ts";
 import { manifests } from "../manifests.ts";
 import { configMapPrefix } from "../objects/config-map.ts";
@@ -29,20 +29,20 @@ export function helmChart(
   const objects = manifests({
     ...installation,
     ...PLACEHOLDERS,
-    // A module is in the image, so the chart cannot change its webhooks.
+    // A configuration module is baked into the image, so its webhook names are fixed and need no placeholder.
     ...(hasConfig ? { configText: "" } : { webhookNames: installation.webhookNames }),
     namespacedRules: installation.namespacedRules.map((rules) =>
       rules.namespace === namespace ? { ...rules, namespace: PLACEHOLDERS.namespace } : rules,
     ),
   });
-  const named = nameFiles(objects);
-  const paths = [...named.keys()].map((file) => `objects/${file}`).toSorted();
+  const objectsByFile = nameFiles(objects);
+  const paths = [...objectsByFile.keys()].map((file) => `objects/${file}`).toSorted();
   return new Map([
-    ["Chart.yaml", comment(heading) + formatYaml(chart(installation, version))],
+    ["Chart.yaml", yamlComment(heading) + formatYaml(chart(installation, version))],
     ["values.yaml", valuesText(installation)],
-    ["values.schema.json", `${JSON.stringify(valuesSchema([...named.keys()], hasConfig), null, 2)}\n`],
+    ["values.schema.json", `${JSON.stringify(valuesSchema([...objectsByFile.keys()], hasConfig), null, 2)}\n`],
     ...(hasConfig ? [[CONFIG_FILE, configText] as const] : []),
-    ...[...named].map(([file, object]) => [`objects/${file}`, formatYaml(object)] as const),
+    ...[...objectsByFile].map(([file, object]) => [`objects/${file}`, formatYaml(object)] as const),
     [
       "templates/_helpers.tpl",
       hasConfig ? helpersTemplate(CONFIG_FILE, policies, fixedNamespace) : moduleHelpersTemplate(fixedNamespace),
@@ -60,7 +60,7 @@ function chart({ name }: Installation, version: string) {
     type: "application",
     version,
     appVersion: version,
-    // This version has `matchConditions`, which exclude the requests that a cluster needs to recover.
+    // Required for `matchConditions`, which exclude the requests that a cluster needs to recover.
     kubeVersion: ">=1.30.0-0",
   };
 }

@@ -1,5 +1,8 @@
+const REGENERATE_HINT = "regenerate the chart with gatewright manifests -o helm";
+
 /**
- * Returns the file `templates/_helpers.tpl` of the Helm chart.
+ * Returns the chart's `templates/_helpers.tpl`. Its `gatewright.config` helper yields the configuration, and fails if
+ * `.Values.config` would need other ports, RBAC rules or certificates than the chart has.
  *
  * @param file - path in the chart of the configuration that the chart was created from
  * @param policies - plugins that need no RBAC rules, so that users can add them
@@ -19,13 +22,13 @@ export function helpersTemplate(file: string, policies: readonly string[], names
 {{- end -}}
 ${requireNamespace(namespace)}{{- range concat (keys $written) (keys $config) | uniq | sortAlpha -}}
 {{- if and (ne . "webhooks") (ne (get $written . | toJson) (get $config . | toJson)) -}}
-{{- fail (printf "%s in config differs from the configuration of this chart, and its ports, RBAC and certificates would be wrong: ${ANEW}" .) -}}
+{{- fail (printf "%s in config differs from the configuration of this chart, and its ports, RBAC and certificates would be wrong: ${REGENERATE_HINT}" .) -}}
 {{- end -}}
 {{- end -}}
 {{- $known := include "gatewright.plugins" $written | fromJsonArray -}}
 {{- range include "gatewright.plugins" $config | fromJsonArray -}}
 {{- if not (or (has . $known) (has . (list ${policies.map((name) => JSON.stringify(name)).join(" ")}))) -}}
-{{- fail (printf "config has the plugin %s, but this chart has only the RBAC rules of %s: ${ANEW}" . (join ", " $known)) -}}
+{{- fail (printf "config has the plugin %s, but this chart has only the RBAC rules of %s: ${REGENERATE_HINT}" . (join ", " $known)) -}}
 {{- end -}}
 {{- end -}}
 {{- $text -}}
@@ -41,7 +44,7 @@ ${requireNamespace(namespace)}{{- range concat (keys $written) (keys $config) | 
 {{- $names | uniq | sortAlpha | toJson -}}
 {{- end -}}
 
-${HEAP}`;
+${HEAP_HELPER}`;
 }
 
 /**
@@ -54,7 +57,7 @@ export function moduleHelpersTemplate(namespace: string | undefined): string {
 ${requireNamespace(namespace)}webhooks: {}
 {{- end -}}
 
-${HEAP}`;
+${HEAP_HELPER}`;
 }
 
 /** Returns template lines that reject a release in any other namespace. */
@@ -66,7 +69,7 @@ function requireNamespace(namespace: string | undefined): string {
 `;
 }
 
-const HEAP = `{{- /* Node's heap gets 60 % of the container's memory limit. Without a limit, this is empty. */ -}}
+const HEAP_HELPER = `{{- /* Node's heap gets 60 % of the container's memory limit. Without a limit, this is empty. */ -}}
 {{- define "gatewright.heapMebibytes" -}}
 {{- $memory := dig "limits" "memory" "" .Values.resources -}}
 {{- if not (kindIs "string" $memory) -}}
@@ -79,5 +82,3 @@ const HEAP = `{{- /* Node's heap gets 60 % of the container's memory limit. With
 {{- end -}}
 {{- end -}}
 `;
-
-const ANEW = "regenerate the chart with gatewright manifests -o helm";

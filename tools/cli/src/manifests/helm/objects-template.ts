@@ -1,4 +1,6 @@
-/** Texts in the objects of the Helm chart that `objectsTemplate` replaces. YAML quotes them, so `123` stays a string. */
+/**
+ * Placeholders that `objectsTemplate` replaces. The `@` makes YAML quote them, so a value like `123` stays a string.
+ */
 export const PLACEHOLDERS = {
   namespace: "@namespace",
   configMapName: "@configMapName",
@@ -10,7 +12,7 @@ export const PLACEHOLDERS = {
  * values.
  *
  * @param configMapPrefix - name of the ConfigMap without the hash
- * @param paths - the files of the objects. The folder can also have files from an older configuration
+ * @param paths - the object files, listed explicitly because the folder can contain stale ones
  */
 export function objectsTemplate(configMapPrefix: string, paths: readonly string[]): string {
   const { namespace, configMapName, webhookNames } = PLACEHOLDERS;

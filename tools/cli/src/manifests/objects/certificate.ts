@@ -13,7 +13,7 @@ export function certificateObject(installation: Installation, issuerRef: NonNull
     metadata: namespaced(installation),
     spec: {
       secretName: `${name}-tls`,
-      // The API server uses the first name. The other names are for people and their probes.
+      // The API server uses the first name. The others are for manual checks and probes.
       dnsNames: [`${name}.${namespace}.svc`, `${name}.${namespace}`, `${name}.${namespace}.svc.cluster.local`],
       duration: "2160h",
       renewBefore: "720h",

@@ -14,8 +14,8 @@ const CLOSING_SECONDS = 10;
  */
 export function deploymentObject(installation: Installation) {
   const { replicas, hostNetwork } = installation;
-  // A node has room for only one replica with host ports, so a new replica can need the node of an old one.
-  // Kubernetes rounds the percentage down: the last replica never stops first.
+  // With host ports, only one replica fits on a node, so an old replica may have to stop to make room. Kubernetes
+  // rounds the percentage down, so the last replica is never stopped before its replacement is ready.
   const maxUnavailable = hostNetwork ? "50%" : 0;
   const annotations = { ...installation.podAnnotations, ...rulesAnnotation(installation) };
   return {
@@ -60,8 +60,8 @@ function podSpec(installation: Installation) {
     ...(Object.keys(nodeSelector).length > 0 && { nodeSelector }),
     ...(tolerations.length > 0 && { tolerations }),
     topologySpreadConstraints: [
-      spread(installation, "kubernetes.io/hostname", "DoNotSchedule"),
-      spread(installation, "topology.kubernetes.io/zone", "ScheduleAnyway"),
+      spreadConstraint(installation, "kubernetes.io/hostname", "DoNotSchedule"),
+      spreadConstraint(installation, "topology.kubernetes.io/zone", "ScheduleAnyway"),
     ],
     containers: [createContainer(installation)],
     volumes: getVolumes(installation).map(({ name, source }) => ({ name, ...source })),
@@ -72,7 +72,7 @@ function podSpec(installation: Installation) {
  * Returns a constraint that distributes the server's replicas over nodes or zones. If the cluster has only one node,
  * all replicas run on this node.
  */
-function spread(
+function spreadConstraint(
   installation: Installation,
   topologyKey: string,
   whenUnsatisfiable: "DoNotSchedule" | "ScheduleAnyway",
@@ -92,8 +92,8 @@ function spread(
 function createContainer(installation: Installation) {
   const { image, imagePullPolicy, port, metricsPort, resources } = installation;
   const heap = heapMebibytes(resources);
-  const options = { name: "NODE_OPTIONS", value: `--max-old-space-size=${heap}` };
-  const env = [...(heap === undefined ? [] : [options]), ...installation.env];
+  const nodeOptions = { name: "NODE_OPTIONS", value: `--max-old-space-size=${heap}` };
+  const env = [...(heap === undefined ? [] : [nodeOptions]), ...installation.env];
   return {
     name: "gatewright",
     image,
@@ -111,8 +111,8 @@ function createContainer(installation: Installation) {
     startupProbe: probe("/healthz", { periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 60 }),
     // `/readyz` asks the plugins, which have a second to respond.
     readinessProbe: probe("/readyz", { periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 2 }),
-    // Only a server that hangs is restarted: a busy server would have the same work again after a restart.
-    // Such a server ignores SIGTERM, so the kubelet does not wait for it.
+    // Be lenient, so that only a hung server is restarted: a busy one would face the same load again. The grace period
+    // is short, because a hung server ignores SIGTERM.
     livenessProbe: probe("/healthz", {
       periodSeconds: 10,
       timeoutSeconds: 5,
@@ -145,36 +145,24 @@ function createPort({ hostNetwork }: Installation, name: string, port: number) {
   };
 }
 
-function probe(path: string, times: Record<string, number>) {
-  return { httpGet: { path, port: "https", scheme: "HTTPS" as const }, ...times };
+function probe(path: string, timing: Record<string, number>) {
+  return { httpGet: { path, port: "https", scheme: "HTTPS" as const }, ...timing };
 }
 
 function getVolumes({ name, configText, configMapName, issuerRef, volumes }: Installation) {
-  return [
-    ...(configText === undefined
-      ? []
-      : [
-          {
-            name: "config",
-            mountPath: paths.config as string,
-            source: { configMap: { name: configMapName } },
-          },
-        ]),
-    ...(issuerRef === undefined
-      ? []
-      : [
-          {
-            name: "certificate",
-            mountPath: paths.certificate,
-            source: { secret: { secretName: `${name}-tls` } },
-          },
-        ]),
-    ...volumes.map(({ secret, configMap, path }, index) => ({
-      name: `files-${index}`,
-      mountPath: path,
-      source: secret === undefined ? { configMap: { name: configMap } } : { secret: { secretName: secret } },
-    })),
-  ];
+  const mounts: { name: string; mountPath: string; source: object }[] = [];
+  if (configText !== undefined) {
+    mounts.push({ name: "config", mountPath: paths.config, source: { configMap: { name: configMapName } } });
+  }
+  if (issuerRef !== undefined) {
+    const source = { secret: { secretName: `${name}-tls` } };
+    mounts.push({ name: "certificate", mountPath: paths.certificate, source });
+  }
+  for (const [index, { secret, configMap, path }] of volumes.entries()) {
+    const source = secret === undefined ? { configMap: { name: configMap } } : { secret: { secretName: secret } };
+    mounts.push({ name: `files-${index}`, mountPath: path, source });
+  }
+  return mounts;
 }
 
 /**

@@ -3,6 +3,11 @@ import { namespaced } from "./metadata.ts";
 import type { Installation } from "../installation.ts";
 import { monitoringQueries } from "./monitoring-queries.ts";
 
+const MAX_UID_LENGTH = 40;
+// Two panels per row, on Grafana's grid of 24 columns.
+const PANEL_WIDTH = 12;
+const PANEL_HEIGHT = 8;
+
 export function grafanaDashboardObject(
   installation: Installation,
   { labels }: NonNullable<Installation["grafanaDashboard"]>,
@@ -34,7 +39,7 @@ function dashboard(installation: Installation) {
     panel("Replicas with a stale cache", "none", [[queries.staleCaches, "{{resource}}"]]),
   ];
   return {
-    uid: `gatewright-${installation.name}`.slice(0, 40),
+    uid: `gatewright-${installation.name}`.slice(0, MAX_UID_LENGTH),
     title: `Gatewright: ${installation.name}`,
     tags: ["gatewright"],
     schemaVersion: 39,
@@ -44,7 +49,12 @@ function dashboard(installation: Installation) {
     panels: panels.map((definition, index) => ({
       id: index + 1,
       ...definition,
-      gridPos: { x: (index % 2) * 12, y: Math.floor(index / 2) * 8, w: 12, h: 8 },
+      gridPos: {
+        x: (index % 2) * PANEL_WIDTH,
+        y: Math.floor(index / 2) * PANEL_HEIGHT,
+        w: PANEL_WIDTH,
+        h: PANEL_HEIGHT,
+      },
     })),
   };
 }
@@ -57,7 +67,7 @@ function panel(title: string, unit: string, queries: readonly [expr: string, leg
     datasource,
     fieldConfig: { defaults: { unit, min: 0 }, overrides: [] },
     targets: queries.map(([expr, legendFormat], index) => ({
-      refId: String.fromCodePoint(65 + index),
+      refId: String.fromCharCode("A".charCodeAt(0) + index),
       datasource,
       expr,
       legendFormat,

@@ -6,8 +6,8 @@ export function monitoringQueries({ name, webhookNames }: Pick<Installation, "na
   const job = `job="${name}"`;
   // Metrics of kube-state-metrics.
   const deployment = `deployment="${name}"`;
-  // Metrics of the API server: calls that failed with failurePolicy Fail, and with Ignore. Denials have the error type
-  // `no_error`, and errors of plugins have the code 500.
+  // The API server's metrics for failed calls, with either failurePolicy. Excludes denials (error type `no_error`) and
+  // plugin errors (code 500).
   const calls = `__name__=~"apiserver_admission_webhook_(rejection|fail_open)_count",name=~"${webhookNames}",error_type!="no_error",rejection_code!="500"`;
   return {
     registered: `sum(gatewright_registration_current{${job}})`,

@@ -22,7 +22,7 @@ const DNS = [
 
 export function networkPolicyObject(
   installation: Installation,
-  { apiServer, ingress: more, egress }: NonNullable<Installation["networkPolicy"]>,
+  { apiServer, ingress: extraIngress, egress }: NonNullable<Installation["networkPolicy"]>,
 ) {
   const { metricsPort, usesCluster } = installation;
   const addresses = apiServer?.map((cidr) => ({ ipBlock: { cidr } }));
@@ -32,7 +32,7 @@ export function networkPolicyObject(
       ports: [{ port: "https", ...TCP }],
     },
     ...(metricsPort === undefined ? [] : [{ from: [MONITORING], ports: [{ port: "metrics", ...TCP }] }]),
-    ...more,
+    ...extraIngress,
   ];
   const toApiServer =
     addresses === undefined ? { ports: API_SERVER_PORTS.map((port) => ({ port, ...TCP })) } : { to: addresses };
@@ -66,18 +66,22 @@ export function egressRules(connections: ServerDescription["connections"]): obje
   const ports = new Set<number>();
   for (const { host, port } of connections) {
     const labels = isIP(host) === 0 ? host.split(".") : [];
-    const service = labels.indexOf("svc", 2);
-    if (labels.length === 1) peers.set("", { podSelector: {} });
+    // The position of `svc` in a name such as `scanner.security.svc.cluster.local`.
+    const svcIndex = labels.indexOf("svc", 2);
+    const isSameNamespace = labels.length === 1;
+    if (isSameNamespace) peers.set("", { podSelector: {} });
     // A name such as `scanner.security` can be a Service or a domain, so it needs both rules.
-    const namespace = labels.length === 2 ? labels[1] : labels[service - 1];
+    const namespace = labels.length === 2 ? labels[1] : labels[svcIndex - 1];
     if (namespace !== undefined) {
       const matchLabels = { "kubernetes.io/metadata.name": namespace };
       peers.set(namespace, { namespaceSelector: { matchLabels } });
     }
-    if (labels.length !== 1 && service === -1) ports.add(port);
+    const mayBeExternal = !isSameNamespace && svcIndex === -1;
+    if (mayBeExternal) ports.add(port);
   }
   return [
-    // A NetworkPolicy sees the port of the Pod, which can differ from the port of its Service.
+    // Allow all ports of in-cluster peers, because a NetworkPolicy sees the Pod's port, which can differ from the
+    // Service's.
     ...(peers.size > 0 ? [{ to: [...peers.values()] }] : []),
     ...(ports.size > 0 ? [{ ports: [...ports].map((port) => ({ port, ...TCP })) }] : []),
   ];

@@ -2,6 +2,16 @@ import { namespaced } from "./metadata.ts";
 import type { Installation } from "../installation.ts";
 import { monitoringQueries } from "./monitoring-queries.ts";
 
+type Queries = ReturnType<typeof monitoringQueries>;
+
+interface Alert {
+  readonly alert: string;
+  readonly expr: string;
+  readonly for: string;
+  readonly severity: "critical" | "warning";
+  readonly summary: string;
+}
+
 /** Returns the server's alerts as a PrometheusRule. docs/operations.md says what to do for each alert. */
 export function prometheusRuleObject(
   installation: Installation,
@@ -9,109 +19,110 @@ export function prometheusRuleObject(
 ) {
   const metadata = namespaced(installation);
   const queries = monitoringQueries(installation);
-  const alert = (name: string, expr: string, minutes: number, severity: "critical" | "warning", summary: string) => ({
-    alert: `Gatewright${name}`,
-    expr,
-    for: `${minutes}m`,
+  const alerts = [...(installation.registers ? registrationAlerts(queries) : []), ...serverAlerts(queries)];
+  const rules = alerts.map(({ severity, summary, ...rule }) => ({
+    ...rule,
     labels: { severity },
     annotations: { summary },
-  });
+  }));
   return {
     apiVersion: "monitoring.coreos.com/v1",
     kind: "PrometheusRule",
     metadata: { ...metadata, labels: { ...metadata.labels, ...labels } },
-    spec: {
-      groups: [
-        {
-          name: `gatewright-${installation.name}`,
-          rules: [
-            ...(installation.registers
-              ? [
-                  alert(
-                    "NotRegistered",
-                    // Without a replica there is no sample.
-                    `(${queries.registered} or vector(0)) == 0`,
-                    5,
-                    "critical",
-                    "No replicas are running, or the webhooks are not registered as configured. Requests either fail or are " +
-                      "admitted without review.",
-                  ),
-                  alert(
-                    "Unreachable",
-                    `${queries.reachable} == 0`,
-                    3,
-                    "critical",
-                    "The API server cannot call the webhooks, although replicas are running. Requests either fail or are " +
-                      "admitted without review.",
-                  ),
-                  alert(
-                    "ConversionNotRegistered",
-                    `${queries.conversionsRegistered} == 0`,
-                    10,
-                    "critical",
-                    "The conversion of {{ $labels.crd }} is not registered as configured. Requests fail, or objects lose fields.",
-                  ),
-                ]
-              : []),
-            alert(
-              "CallsFail",
-              `${queries.failedCalls} > 0`,
-              5,
-              "critical",
-              "API server calls to webhook {{ $labels.name }} are failing. Its failurePolicy applies to these requests.",
-            ),
-            alert(
-              "ReplicasMissing",
-              `${queries.replicasAvailable} < ${queries.replicasWanted}`,
-              10,
-              "warning",
-              "The Deployment has fewer available replicas than desired.",
-            ),
-            alert(
-              "Errors",
-              `${queries.errors} > 0`,
-              5,
-              "warning",
-              "Webhook {{ $labels.webhook }} is returning errors. Its failurePolicy applies to these requests.",
-            ),
-            alert(
-              "ConversionsFail",
-              `${queries.failedConversions} > 0`,
-              5,
-              "warning",
-              "Conversions of {{ $labels.crd }} are failing. List requests that include an affected object also fail.",
-            ),
-            alert(
-              "Slow",
-              `${queries.p99} > 1`,
-              10,
-              "warning",
-              "The p99 latency of webhook {{ $labels.webhook }} is above 1 second.",
-            ),
-            alert(
-              "CertificateExpires",
-              `${queries.certificateDays} < 7`,
-              60,
-              "critical",
-              "A certificate ({{ $labels.certificate }}) expires in less than 7 days and was not renewed.",
-            ),
-            alert(
-              "ExceptionEnds",
-              `${queries.exceptionDays} < 14`,
-              60,
-              "warning",
-              "The exception {{ $labels.exception }} of plugin {{ $labels.plugin }} expires in less than 14 days.",
-            ),
-            alert(
-              "CacheStale",
-              `${queries.staleCaches} > 0`,
-              5,
-              "warning",
-              "A replica is not receiving watch events for {{ $labels.resource }}, so its cache may be stale.",
-            ),
-          ],
-        },
-      ],
-    },
+    spec: { groups: [{ name: `gatewright-${installation.name}`, rules }] },
   };
+}
+
+function registrationAlerts(queries: Queries): Alert[] {
+  return [
+    {
+      alert: "GatewrightNotRegistered",
+      // Fall back to 0, because there is no sample if no replica is running.
+      expr: `(${queries.registered} or vector(0)) == 0`,
+      for: "5m",
+      severity: "critical",
+      summary:
+        "No replicas are running, or the webhooks are not registered as configured. Requests either fail or are " +
+        "admitted without review.",
+    },
+    {
+      alert: "GatewrightUnreachable",
+      expr: `${queries.reachable} == 0`,
+      for: "3m",
+      severity: "critical",
+      summary:
+        "The API server cannot call the webhooks, although replicas are running. Requests either fail or are " +
+        "admitted without review.",
+    },
+    {
+      alert: "GatewrightConversionNotRegistered",
+      expr: `${queries.conversionsRegistered} == 0`,
+      for: "10m",
+      severity: "critical",
+      summary:
+        "The conversion of {{ $labels.crd }} is not registered as configured. Requests fail, or objects lose fields.",
+    },
+  ];
+}
+
+function serverAlerts(queries: Queries): Alert[] {
+  return [
+    {
+      alert: "GatewrightCallsFail",
+      expr: `${queries.failedCalls} > 0`,
+      for: "5m",
+      severity: "critical",
+      summary:
+        "API server calls to webhook {{ $labels.name }} are failing. Its failurePolicy applies to these requests.",
+    },
+    {
+      alert: "GatewrightReplicasMissing",
+      expr: `${queries.replicasAvailable} < ${queries.replicasWanted}`,
+      for: "10m",
+      severity: "warning",
+      summary: "The Deployment has fewer available replicas than desired.",
+    },
+    {
+      alert: "GatewrightErrors",
+      expr: `${queries.errors} > 0`,
+      for: "5m",
+      severity: "warning",
+      summary: "Webhook {{ $labels.webhook }} is returning errors. Its failurePolicy applies to these requests.",
+    },
+    {
+      alert: "GatewrightConversionsFail",
+      expr: `${queries.failedConversions} > 0`,
+      for: "5m",
+      severity: "warning",
+      summary: "Conversions of {{ $labels.crd }} are failing. List requests that include an affected object also fail.",
+    },
+    {
+      alert: "GatewrightSlow",
+      expr: `${queries.p99} > 1`,
+      for: "10m",
+      severity: "warning",
+      summary: "The p99 latency of webhook {{ $labels.webhook }} is above 1 second.",
+    },
+    {
+      alert: "GatewrightCertificateExpires",
+      expr: `${queries.certificateDays} < 7`,
+      for: "60m",
+      severity: "critical",
+      summary: "A certificate ({{ $labels.certificate }}) expires in less than 7 days and was not renewed.",
+    },
+    {
+      alert: "GatewrightExceptionEnds",
+      expr: `${queries.exceptionDays} < 14`,
+      for: "60m",
+      severity: "warning",
+      summary: "The exception {{ $labels.exception }} of plugin {{ $labels.plugin }} expires in less than 14 days.",
+    },
+    {
+      alert: "GatewrightCacheStale",
+      expr: `${queries.staleCaches} > 0`,
+      for: "5m",
+      severity: "warning",
+      summary: "A replica is not receiving watch events for {{ $labels.resource }}, so its cache may be stale.",
+    },
+  ];
 }

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import type { ObjectToWrite } from "@gatewright/core";
+import type { ObjectToWrite, PolicyRule } from "@gatewright/core";
 import { getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
 import type { Installation } from "../installation.ts";
 import { clusterScoped, type ManifestObject, namespaced } from "./metadata.ts";
 
-const API = "rbac.authorization.k8s.io";
+const RBAC_GROUP = "rbac.authorization.k8s.io";
 
 export function serviceAccountObject(installation: Installation) {
   return {
@@ -17,39 +17,49 @@ export function serviceAccountObject(installation: Installation) {
 }
 
 /**
- * Returns the roles and role bindings of the server's ServiceAccount. A server that registers its webhooks also has a
- * role without rules for each of these roles. The server writes the rules of the latest complete rollout into this role,
- * so that a manifest with fewer rules does not remove permissions of old replicas.
+ * Returns the roles and bindings of the server's ServiceAccount. If the server registers its webhooks, each role also
+ * gets an empty rollout role. The server copies the rules of the last complete rollout into it, so that applying a
+ * manifest with fewer rules doesn't take permissions away from old replicas.
  */
 export function rbacObjects(installation: Installation): ManifestObject[] {
-  const { name, namespace, clusterRules, namespacedRules, registers } = installation;
-  const subjects = [{ kind: "ServiceAccount", name, namespace }];
-  const annotations = rulesAnnotation(installation);
+  const { clusterRules, namespacedRules } = installation;
   return [{ namespace: undefined, rules: clusterRules }, ...namespacedRules]
     .filter(({ rules }) => rules.length > 0)
-    .flatMap((scope) => {
-      const { namespace } = scope;
-      const kind = namespace === undefined ? "ClusterRole" : "Role";
-      const pair = (role: string, more: object, content: object) => {
-        const metadata =
-          namespace === undefined ? clusterScoped(installation, role) : namespaced({ name, namespace }, role);
-        const roleRef = { apiGroup: API, kind, name: role };
-        return [
-          { apiVersion: `${API}/v1`, kind, metadata: { ...metadata, ...more }, ...content },
-          { apiVersion: `${API}/v1`, kind: `${kind}Binding`, metadata, roleRef, subjects },
-        ];
-      };
-      return [
-        ...pair(name, registers ? { annotations } : {}, { rules: scope.rules }),
-        ...(registers ? pair(getRolloutRoleName(name), {}, {}) : []),
-      ];
-    });
+    .flatMap(({ namespace, rules }) => roleObjects(installation, namespace, rules));
+}
+
+/** Returns the roles and bindings for one namespace, or the cluster-wide ones if `namespace` is undefined. */
+function roleObjects(
+  installation: Installation,
+  namespace: string | undefined,
+  rules: readonly PolicyRule[],
+): ManifestObject[] {
+  const { name, registers } = installation;
+  const apiVersion = `${RBAC_GROUP}/v1`;
+  const kind = namespace === undefined ? "ClusterRole" : "Role";
+  const getMetadata = (role: string) =>
+    namespace === undefined ? clusterScoped(installation, role) : namespaced({ name, namespace }, role);
+  const createBinding = (role: string) => ({
+    apiVersion,
+    kind: `${kind}Binding`,
+    metadata: getMetadata(role),
+    roleRef: { apiGroup: RBAC_GROUP, kind, name: role },
+    subjects: [{ kind: "ServiceAccount", name, namespace: installation.namespace }],
+  });
+  if (!registers) return [{ apiVersion, kind, metadata: getMetadata(name), rules }, createBinding(name)];
+  const rolloutRole = getRolloutRoleName(name);
+  return [
+    { apiVersion, kind, metadata: { ...getMetadata(name), annotations: rulesAnnotation(installation) }, rules },
+    createBinding(name),
+    { apiVersion, kind, metadata: getMetadata(rolloutRole) },
+    createBinding(rolloutRole),
+  ];
 }
 
 /** Returns the annotation by which the server finds out whether the roles belong to the running pods. */
 export function rulesAnnotation({ registers, clusterRules, namespacedRules }: Installation): Record<string, string> {
   if (!registers) return {};
-  // Without the namespaces, which kustomize and Helm can change.
+  // Leave the namespaces out of the hash, because kustomize and Helm can change them.
   const rules = JSON.stringify([clusterRules, namespacedRules.map((role) => role.rules)]);
   return { [RULES_ANNOTATION]: createHash("sha256").update(rules).digest("hex").slice(0, 10) };
 }

@@ -4,34 +4,22 @@ import { namespaced, selectorLabels } from "./metadata.ts";
 
 export function serviceObject(installation: Installation) {
   const { servicePort, metricsPort } = installation;
+  const ports = [createPort("https", servicePort, "https")];
+  if (metricsPort !== undefined) ports.push(createPort("metrics", metricsPort, "http"));
   return {
     apiVersion: "v1",
     kind: "Service",
     metadata: namespaced(installation),
     spec: {
       selector: selectorLabels(installation),
-      ports: [
-        {
-          name: "https",
-          port: servicePort,
-          targetPort: "https",
-          protocol: "TCP",
-          appProtocol: "https",
-        },
-        ...(metricsPort === undefined
-          ? []
-          : [
-              {
-                name: "metrics",
-                port: metricsPort,
-                targetPort: "metrics",
-                protocol: "TCP",
-                appProtocol: "http",
-              } as const,
-            ]),
-      ],
+      ports,
     },
   } as const satisfies ObjectToWrite<"v1/services">;
+}
+
+/** Returns a Service port that targets the container port of the same name. */
+function createPort(name: string, port: number, appProtocol: "http" | "https") {
+  return { name, port, targetPort: name, protocol: "TCP", appProtocol } as const;
 }
 
 export function serviceMonitorObject(

@@ -1,5 +1,5 @@
-import { formatName, listProblems, type Problem } from "./list-problems.ts";
 import type { ObjectReview, ReviewReport } from "@gatewright/simulator/manifests";
+import { formatName, listProblems, type Problem } from "./list-problems.ts";
 
 /**
  * Formats a review report as JUnit XML with a test case for each object. A denied object is a failure, and an unknown
@@ -8,9 +8,9 @@ import type { ObjectReview, ReviewReport } from "@gatewright/simulator/manifests
 export function formatJunit(report: Omit<ReviewReport, "notes">): string {
   const { objects, skippedPlugins = [], errors } = report;
   const count = (result: ObjectReview["result"]) => objects.filter((object) => object.result === result).length;
-  const all = objects.length + errors.length + skippedPlugins.length;
-  const counts = `tests="${all}" failures="${count("denied")}" errors="${count("unknown") + errors.length}"`;
-  const unread = errors.map((error) => {
+  const total = objects.length + errors.length + skippedPlugins.length;
+  const counts = `tests="${total}" failures="${count("denied")}" errors="${count("unknown") + errors.length}"`;
+  const fileErrors = errors.map((error) => {
     const problems = listProblems({ objects: [], errors: [error] });
     return formatTestCase(error.place.file, error.place.file, "error", problems);
   });
@@ -18,7 +18,7 @@ export function formatJunit(report: Omit<ReviewReport, "notes">): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="gatewright review" ${counts}>`,
     `  <testsuite name="gatewright review" ${counts}>`,
-    ...unread,
+    ...fileErrors,
     ...objects.map((object) =>
       formatTestCase(
         object.place.file,
@@ -69,8 +69,8 @@ const ENTITIES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Escapes text for an XML element or attribute. Characters that XML 1.0 does not allow are removed. CI systems run no
- * command in the result, as in `oneLine`.
+ * Escapes text for an XML element or attribute, and removes characters that XML 1.0 forbids. Also escapes `##[`, so
+ * that CI systems don't interpret the text as a logging command.
  */
 function escapeXml(text: string): string {
   return text

@@ -1,6 +1,6 @@
 import { formatDenial } from "@gatewright/core/review";
-import { type createColors, oneLine, type Style } from "../../terminal/output.ts";
 import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
+import { type createColors, oneLine, type Style } from "../../terminal/output.ts";
 import { formatName } from "./list-problems.ts";
 
 type Paint = ReturnType<typeof createColors>;
@@ -18,8 +18,23 @@ const MAX_NOTES = 5;
 /** Formats a review report as text for people: a line for each message, and a summary. */
 export function formatText(report: ReviewReport, paint: Paint): string {
   const { objects, skippedPlugins = [], errors } = report;
+  const lines = formatObjects(objects, paint);
+  const formatNote = (text: string) => `${paint("faint", "note")}  ${text}`;
+  for (const { place, message } of errors) {
+    lines.push(`${paint("error", "?")} ${formatPlace(place)}  ${oneLine(message)}`);
+  }
+  if (errors.length > 0) lines.push(formatNote("to skip files that you don't apply, use --exclude PATH"));
+  for (const plugin of skippedPlugins) lines.push(formatNote(`${plugin} was skipped (--skip)`));
+  for (const notes of [describeSkippedWebhooks(objects), report.notes]) {
+    for (const note of notes.slice(0, MAX_NOTES)) lines.push(formatNote(oneLine(note)));
+    if (notes.length > MAX_NOTES) lines.push(`      and ${notes.length - MAX_NOTES} more notes`);
+  }
+  return [...lines, formatSummary(objects, errors.length, paint), ""].join("\n");
+}
+
+function formatObjects(objects: readonly ObjectReview[], paint: Paint): string[] {
   const lines: string[] = [];
-  // One missing resource can make the results of all objects unknown.
+  // Collapse identical `unknown` messages, because one missing resource can cause the same message for every object.
   const unknown = new Map<string, { line: string; others: number }>();
   for (const object of objects) {
     for (const message of object.messages) {
@@ -40,17 +55,7 @@ export function formatText(report: ReviewReport, paint: Paint): string {
   for (const { line, others } of unknown.values()) {
     lines.push(others === 0 ? line : `${line} (and ${others} more)`);
   }
-  for (const { place, message } of errors) {
-    lines.push(`${paint("error", "?")} ${formatPlace(place)}  ${oneLine(message)}`);
-  }
-  if (errors.length > 0)
-    lines.push(`${paint("faint", "note")}  to skip files that you don't apply, use --exclude PATH`);
-  for (const plugin of skippedPlugins) lines.push(`${paint("faint", "note")}  ${plugin} was skipped (--skip)`);
-  for (const notes of [describeSkippedWebhooks(objects), report.notes]) {
-    for (const note of notes.slice(0, MAX_NOTES)) lines.push(`${paint("faint", "note")}  ${oneLine(note)}`);
-    if (notes.length > MAX_NOTES) lines.push(`      and ${notes.length - MAX_NOTES} more notes`);
-  }
-  return [...lines, formatSummary(objects, errors.length, paint), ""].join("\n");
+  return lines;
 }
 
 /** Returns one note for all objects that a webhook skips for the same reason. */
@@ -74,11 +79,12 @@ function formatMessage(
   paint: Paint,
 ): string {
   const [mark, style] = enforcement === "enforce" ? MARKS[kind] : (["!", "warning"] as const);
-  const who = enforcement === "enforce" ? plugin : `${plugin} (enforcement: ${enforcement})`;
-  const head = `${paint(style, mark)} ${formatPlace(place)}  ${paint("heading", oneLine(formatName(object)))}  ${who}`;
+  const pluginLabel = enforcement === "enforce" ? plugin : `${plugin} (enforcement: ${enforcement})`;
+  const head = `${paint(style, mark)} ${formatPlace(place)}  ${paint("heading", oneLine(formatName(object)))}  ${pluginLabel}`;
   if (kind === "change" || kind === "unknown") return `${head} ${oneLine(message)}`;
   const text = formatDenial({ message, ...(field !== undefined && { field }) });
-  return `${head}\n    ${enforcement !== "enforce" && kind === "denial" ? "would deny: " : ""}${oneLine(text)}`;
+  const prefix = enforcement !== "enforce" && kind === "denial" ? "would deny: " : "";
+  return `${head}\n    ${prefix}${oneLine(text)}`;
 }
 
 function formatSummary(objects: readonly ObjectReview[], errors: number, paint: Paint): string {
@@ -98,7 +104,7 @@ function formatSummary(objects: readonly ObjectReview[], errors: number, paint: 
   ] as const;
   const parts = counts
     .filter(([number]) => number > 0)
-    .map(([number, what, style]) => paint(style, `${number} ${what}`));
+    .map(([number, label, style]) => paint(style, `${number} ${label}`));
   const total = `${objects.length} ${objects.length === 1 ? "object" : "objects"}`;
   return `${total}: ${parts.length === 0 ? "all allowed" : parts.join(", ")}`;
 }

@@ -15,12 +15,12 @@ export interface Problem {
 
 /** Returns the messages of a review report for a CI system, and the files that cannot be read. */
 export function listProblems({ objects, errors }: Pick<ReviewReport, "objects" | "errors">): Problem[] {
-  const unread = errors.map(({ message, place }): Problem => {
+  const fileErrors = errors.map(({ message, place }): Problem => {
     return { level: "error", plugin: "gatewright", object: place.file, text: message, place };
   });
-  const found = objects.flatMap((object) =>
+  const findings = objects.flatMap((object) =>
     object.messages
-      // Enforced plugins make their changes themselves, so these changes are no problem.
+      // Omit enforced changes: the plugin applies them, so the user has nothing to fix.
       .filter((message) => message.kind !== "change" || message.enforcement !== "enforce")
       .map((message) => ({
         level: getLevel(message),
@@ -30,7 +30,7 @@ export function listProblems({ objects, errors }: Pick<ReviewReport, "objects" |
         place: message.place,
       })),
   );
-  return [...unread, ...found];
+  return [...fileErrors, ...findings];
 }
 
 /** Formats the kind, namespace and name of an object for people: `Deployment team-a/api`. */

@@ -1,5 +1,6 @@
 import { basename, dirname, relative, resolve } from "node:path";
 import { InvalidArgumentError } from "commander";
+import type { Place, ReviewReport } from "@gatewright/simulator/manifests";
 import { writeFiles } from "../../files/write-files.ts";
 import { createColors, jsonText } from "../../terminal/output.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
@@ -7,7 +8,6 @@ import { formatGithub } from "./format-github.ts";
 import { formatJunit } from "./format-junit.ts";
 import { formatSarif } from "./format-sarif.ts";
 import { formatText } from "./format-text.ts";
-import type { Place, ReviewReport } from "@gatewright/simulator/manifests";
 
 type Format = "text" | "json" | "sarif" | "junit" | "github";
 
@@ -50,7 +50,7 @@ export function parseOutput(value: string, earlier: readonly Output[] = []): Out
 export async function writeReport(terminal: Terminal, outputs: readonly Output[], report: ReviewReport): Promise<void> {
   await writeOutputs(terminal, outputs, (format) => formats[format](report, terminal));
   const isAnnotated = outputs.some(({ format }) => format === "github");
-  // The runner of GitHub Actions also reads annotations from standard error.
+  // Annotate by default in GitHub Actions. The runner also reads standard error, which leaves standard output intact.
   if (terminal.env["GITHUB_ACTIONS"] === "true" && !isAnnotated) {
     terminal.stderr.write(formats.github(report, terminal));
   }
@@ -76,14 +76,14 @@ export async function writeOutputs(
 function fromRepositoryRoot(report: ReviewReport, { cwd, env }: Terminal): ReviewReport {
   const root = env["GITHUB_WORKSPACE"] ?? env["CI_PROJECT_DIR"];
   if (root === undefined) return report;
-  const move = (place: Place): Place => {
+  const relativize = (place: Place): Place => {
     const file = relative(root, resolve(cwd, place.file));
     return place.file === "-" || file.startsWith("..") ? place : { ...place, file };
   };
   const objects = report.objects.map((object) => {
-    const messages = object.messages.map((message) => ({ ...message, place: move(message.place) }));
-    return { ...object, place: move(object.place), messages };
+    const messages = object.messages.map((message) => ({ ...message, place: relativize(message.place) }));
+    return { ...object, place: relativize(object.place), messages };
   });
-  const errors = report.errors.map((error) => ({ ...error, place: move(error.place) }));
+  const errors = report.errors.map((error) => ({ ...error, place: relativize(error.place) }));
   return { ...report, objects, errors };
 }

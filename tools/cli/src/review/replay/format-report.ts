@@ -1,5 +1,6 @@
 import { type createColors, oneLine, type Style } from "../../terminal/output.ts";
-import type { Effect, ReplayReport } from "./compare-policies.ts";
+import type { Effect } from "./compare-policies.ts";
+import type { ReplayReport } from "./replay-report.ts";
 
 const EFFECTS: Readonly<Record<Effect, readonly [title: string, style: Style]>> = {
   newlyDenied: ["newly denied", "error"],
@@ -14,11 +15,11 @@ export function formatReport(report: ReplayReport, paint: ReturnType<typeof crea
   const effects = Object.entries(EFFECTS) as [Effect, (typeof EFFECTS)[Effect]][];
   for (const [effect, [title, style]] of effects) {
     if (report[effect] === 0) continue;
-    lines.push(paint(style, `${title}: ${count(report[effect])}`));
+    lines.push(paint(style, `${title}: ${formatCount(report[effect])}`));
     for (const group of report.groups.filter((candidate) => candidate.effect === effect)) {
       const { plugin, namespace, requests, examples } = group;
       const where = namespace === "" ? "" : ` in namespace ${namespace}`;
-      lines.push(`  ${paint("heading", plugin)}${oneLine(where)}: ${count(requests)}`);
+      lines.push(`  ${paint("heading", plugin)}${oneLine(where)}: ${formatCount(requests)}`);
       for (const { place, operation, resource, name, user, message } of examples) {
         lines.push(
           `    ${oneLine(`${place}  ${operation} ${resource} ${name} by ${user}`)}`,
@@ -34,7 +35,7 @@ export function formatReport(report: ReplayReport, paint: ReturnType<typeof crea
     .map(([effect, [title, style]]) => paint(style, `${report[effect]} ${title}`));
   const none = report.requests === 0 ? "nothing was reviewed" : "no differences";
   const summary = parts.length === 0 ? none : parts.join(", ");
-  return [...lines, `${count(report.requests)}: ${summary}`, ""].join("\n");
+  return [...lines, `${formatCount(report.requests)}: ${summary}`, ""].join("\n");
 }
 
-const count = (requests: number) => `${requests} ${requests === 1 ? "request" : "requests"}`;
+const formatCount = (requests: number) => `${requests} ${requests === 1 ? "request" : "requests"}`;

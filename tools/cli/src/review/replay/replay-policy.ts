@@ -1,6 +1,4 @@
-import { AsyncLocalStorage } from "node:async_hooks";
 import type { AdmissionObject, AdmissionRequest, Logger, Outcome, PatchOperation } from "@gatewright/core";
-import { type AroundHandler, createPipeline } from "@gatewright/core/review";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { applyPatch, isEqualData } from "@gatewright/core/k8s";
 import {
@@ -8,21 +6,22 @@ import {
   createRequestReview,
   indexClusterObjects,
   parseInterceptors,
+  type RequestReview,
   type SourceObject,
   toValidatingRequest,
 } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
-import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
+import type { InspectedConfigFile } from "@gatewright/server/config";
+import { createSubjects, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
 import { filterPlugins } from "../../scan/select-webhooks.ts";
 import { createReceiverCheck } from "../receiver-check.ts";
 import { getServerIdentity } from "../../arguments/cluster.ts";
 import { registeredConfigurations } from "../../manifests/webhook-configurations.ts";
-import { createSubjects, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
-import { toCommandError } from "../review-objects.ts";
-import { collectReads, playBack, watchRemoved } from "./play-back.ts";
-import { isMutating, type RecordedRequest } from "./read-requests.ts";
+import { startOfflinePlugins } from "../offline-plugins.ts";
+import { Playback } from "./play-back.ts";
+import { isMutating, type RecordedRequest } from "./group-reviews.ts";
 
 export interface PolicyResult {
   readonly result: "allowed" | "denied" | "unknown";
@@ -30,8 +29,8 @@ export interface PolicyResult {
   readonly patch: readonly PatchOperation[];
   /** Names of the plugins that changed the object. */
   readonly changedBy: readonly string[];
-  /** Names of the validating plugins that read a value which the recorder has removed, such as the data of a Secret. */
-  readonly unsure: ReadonlySet<string>;
+  /** Names of the validating plugins that read a redacted value, such as the data of a Secret. */
+  readonly redactedReaders: ReadonlySet<string>;
 }
 
 export type PolicyMessage = Omit<ReviewMessage, "place">;
@@ -46,7 +45,7 @@ export interface ReplayedPolicy {
  * Starts the plugins of a configuration file for recorded requests. What plugins read from the cluster comes from the
  * recording, and otherwise from `given`.
  *
- * @param hasOtherReads - whether the plugin can now keep something else of objects than in the recording
+ * @param hasChangedReads - whether a plugin's `reads` may have changed, which makes its recorded reads unusable
  * @throws CommandError if a plugin cannot be set up
  */
 export async function replayPolicy(
@@ -54,39 +53,23 @@ export async function replayPolicy(
   requests: readonly RecordedRequest[],
   given: readonly SourceObject[],
   log: Logger,
-  hasOtherReads: (plugin: string) => boolean = () => false,
+  hasChangedReads: (plugin: string) => boolean = () => false,
 ): Promise<ReplayedPolicy> {
   const { namespace, username } = getServerIdentity(config.file);
   const cluster = createGivenCluster(username, namespace);
   const configurations = await registeredConfigurations(config);
   const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
+  // With no objects under review, this only loads `given` into the cluster.
   createSubjects({ given, objects: [], namespace: "default" }, cluster, interceptors);
-  let reads = new Map<string, unknown>();
-  let unsure = new Set<string>();
-  const validator = new AsyncLocalStorage<string | undefined>();
-  const removedIsRead = (): void => {
-    const plugin = validator.getStore();
-    if (plugin !== undefined) unsure.add(plugin);
-  };
-  const aroundHandler: AroundHandler = ({ plugin, phase, context }, next) => {
-    const replayed = playBack(context, plugin, reads, removedIsRead);
-    // The copy of the object that a mutator gets reads more values than the mutator itself.
-    return validator.run(phase === "mutate" ? undefined : plugin, () => next(replayed));
-  };
+  const playback = new Playback(hasChangedReads);
   const isReceiver = createReceiverCheck(requests.map(({ reviews }) => reviews[0].request));
   const webhooks = await filterPlugins(config.options.webhooks, (_entry, description) => isReceiver(description));
-  const pipeline =
-    Object.keys(webhooks).length === 0
-      ? undefined
-      : await createPipeline({
-          webhooks,
-          otherNamespaceSelectors: getNamespaceSelectors(config.file),
-          cluster: cluster.connection,
-          reconcile: false,
-          watchdog: true,
-          log,
-          observer: { aroundHandler },
-        }).catch(toCommandError);
+  const pipeline = await startOfflinePlugins(config, {
+    webhooks,
+    cluster: cluster.connection,
+    log,
+    observer: { aroundHandler: playback.aroundHandler },
+  });
   const review = createRequestReview({
     reviewers: [...(pipeline?.reviewers.values() ?? [])],
     interceptors,
@@ -99,33 +82,27 @@ export async function replayPolicy(
       if (reviews.some(({ isShortened }) => isShortened)) {
         return toUnknown("the request was too large to record");
       }
-      reads = collectReads(reviews, hasOtherReads);
-      unsure = new Set();
-      const { calls, patch } = await review(toDryRun(reviews[0].request), (...changed) => {
-        const request = toRecordedRequest(reviews, ...changed);
-        return {
-          ...request,
-          object: watchRemoved(request.object, removedIsRead),
-          oldObject: watchRemoved(request.oldObject, removedIsRead),
-        };
-      });
-      const missing = cluster.takeMissing();
-      const messages = [
-        ...toMessages(calls, () => NOWHERE)
-          // Without its reads, a plugin can also come to a wrong denial.
-          .filter(({ plugin }) => !missing.has(plugin)),
-        ...[...missing].map(([plugin, resources]): PolicyMessage => {
-          const message = resources.has(ACCESS_REVIEWS)
-            ? "checks the user's permissions, which were not recorded"
-            : `reads ${[...resources].join(", ")}, which was not recorded: --objects FILE`;
-          return { kind: "unknown", plugin, enforcement: "enforce", message };
-        }),
-      ];
-      const changedBy = calls.flatMap(({ outcome }) => outcome.changedBy ?? []);
-      return { ...toResult(messages), patch, changedBy: [...new Set(changedBy)], unsure };
+      playback.load(reviews);
+      const reviewed = await review(toDryRun(reviews[0].request), (mutated, patch) =>
+        playback.watch(toRecordedRequest(reviews, mutated, patch)),
+      );
+      return { ...toReplayedResult(reviewed, cluster.takeMissing()), redactedReaders: playback.redactedReaders };
     },
     close: async () => pipeline?.close(),
   };
+}
+
+function toReplayedResult({ calls, patch }: RequestReview, missing: ReadonlyMap<string, ReadonlySet<string>>) {
+  // Discard everything from a plugin whose reads failed, because even its denials may be wrong.
+  const messages: PolicyMessage[] = toMessages(calls, () => NOWHERE).filter(({ plugin }) => !missing.has(plugin));
+  for (const [plugin, resources] of missing) {
+    const message = resources.has(ACCESS_REVIEWS)
+      ? "checks the user's permissions, which were not recorded"
+      : `reads ${[...resources].join(", ")}, which was not recorded: --objects FILE`;
+    messages.push({ kind: "unknown", plugin, enforcement: "enforce", message });
+  }
+  const changedBy = calls.flatMap(({ outcome }) => outcome.changedBy ?? []);
+  return { ...toResult(messages), patch, changedBy: [...new Set(changedBy)] };
 }
 
 const NOWHERE = { file: "", line: 1, column: 1 };
@@ -138,7 +115,7 @@ export function getRecordedResult({ reviews }: RecordedRequest): PolicyResult {
     ...toResult(toMessages(calls, () => NOWHERE)),
     patch: reviews.flatMap((review) => review.patch as PatchOperation[]),
     changedBy: [...new Set(changedBy)],
-    unsure: new Set(),
+    redactedReaders: new Set(),
   };
 }
 
@@ -146,7 +123,7 @@ function toOutcome({ result, findings, patch, plugins }: RecordedReview): Outcom
   const enforced = findings.filter(({ enforcement }) => enforcement === undefined);
   const ofKind = (kind: string) => enforced.filter((message) => message.kind === kind);
   return {
-    kind: result === "denied" ? "deny" : result === "error" ? "error" : "allow",
+    kind: toOutcomeKind(result),
     denials: ofKind("denial"),
     errors: ofKind("error").map(({ plugin, message }) => {
       return { plugin, code: "GW_PLUGIN_ERROR", cause: new Error(message) };
@@ -162,19 +139,27 @@ function toOutcome({ result, findings, patch, plugins }: RecordedReview): Outcom
   };
 }
 
-function toResult(found: readonly ReviewMessage[] | readonly PolicyMessage[]) {
-  // The fields of a change do not tell whether its values are the same, so changes are compared by their patches.
-  const messages = found.filter(({ kind, enforcement }) => kind !== "change" || enforcement !== "enforce");
-  const has = (wanted: string) =>
-    messages.some(({ kind, enforcement }) => kind === wanted && (enforcement === "enforce" || wanted === "unknown"));
-  const result = has("denial") ? "denied" : has("unknown") ? "unknown" : "allowed";
-  return { result, messages } as const;
+function toOutcomeKind(result: RecordedReview["result"]): Outcome["kind"] {
+  if (result === "denied") return "deny";
+  return result === "error" ? "error" : "allow";
+}
+
+function toResult(all: readonly PolicyMessage[]): Pick<PolicyResult, "result" | "messages"> {
+  // Drop the messages for enforced changes. They don't include values, so the patches are compared instead.
+  const messages = all.filter(({ kind, enforcement }) => kind !== "change" || enforcement !== "enforce");
+  const isDenied = messages.some(({ kind, enforcement }) => kind === "denial" && enforcement === "enforce");
+  if (isDenied) return { result: "denied", messages };
+  return { result: messages.some(({ kind }) => kind === "unknown") ? "unknown" : "allowed", messages };
 }
 
 function toUnknown(message: string): PolicyResult {
-  const unknown = { kind: "unknown", plugin: "gatewright", enforcement: "enforce" } as const;
-  const nothing = { patch: [], changedBy: [], unsure: new Set<string>() };
-  return { result: "unknown", messages: [{ ...unknown, message }], ...nothing };
+  return {
+    result: "unknown",
+    messages: [{ kind: "unknown", plugin: "gatewright", enforcement: "enforce", message }],
+    patch: [],
+    changedBy: [],
+    redactedReaders: new Set(),
+  };
 }
 
 /** Returns a request as a dry run, so that plugins write nothing. */
@@ -183,9 +168,8 @@ function toDryRun(request: AdmissionRequest): AdmissionRequest {
 }
 
 /**
- * Returns the request for the validating webhooks. It is the recorded one, which also has the changes by the API server
- * and by other webhooks, such as sidecars. If the mutators now change the object in another way, these differences are
- * added.
+ * Returns the request for the validating webhooks. Starts from the recorded one, which includes changes by the API
+ * server and third-party webhooks, such as sidecars, and then applies whatever the mutators now do differently.
  */
 function toRecordedRequest(
   reviews: RecordedRequest["reviews"],
@@ -193,7 +177,8 @@ function toRecordedRequest(
   patch: readonly PatchOperation[],
 ): AdmissionRequest {
   const validating = reviews.filter((review) => !isMutating(review));
-  // The API server converts an object for a plugin that selects another version. Plugins for all versions accept it, too.
+  // Prefer a request that the API server converted for a version-specific plugin. Plugins that select all versions
+  // accept it too.
   const recorded =
     validating.find(({ request: { resource, requestResource = resource } }) => {
       return requestResource.version !== resource.version;
@@ -203,7 +188,7 @@ function toRecordedRequest(
   const recordedPatch = reviews.flatMap((review) => review.patch as PatchOperation[]);
   const isSame = isEqualData(redactPatch(patch, isSecret(request)), recordedPatch);
   if (request.object === null || isSame) return request;
-  // The changes have the paths of another version.
+  // The changes can't be applied to an object of another version, so fall back to the mutated request.
   if (request.resource.version !== mutated.resource.version) return toValidatingRequest(mutated);
   const { object } = reviews[0].request;
   try {
@@ -212,7 +197,7 @@ function toRecordedRequest(
     const changed = applyPatch(request.object, changes) as unknown as AdmissionObject;
     return { ...request, object: changed };
   } catch {
-    // Another webhook has removed a field that a recorded or a new change needs.
+    // Another webhook has removed a field that one of the patches needs, so fall back to the mutated object.
     return { ...request, object: mutated.object };
   }
 }

@@ -10,7 +10,7 @@ import { useConfigurations } from "../../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
 import { runGatewright } from "../../run-gatewright.ts";
-import type { ReplayReport } from "./compare-policies.ts";
+import type { ReplayReport } from "./replay-report.ts";
 
 /** Adds a container to Pods, and denies Pods with the host's network. */
 const PLUGIN = `

@@ -10,7 +10,7 @@ import { useConfigurations } from "../../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
 import { runGatewright } from "../../run-gatewright.ts";
-import type { ReplayReport } from "./compare-policies.ts";
+import type { ReplayReport } from "./replay-report.ts";
 
 const CORE = import.meta.resolve("@gatewright/core");
 

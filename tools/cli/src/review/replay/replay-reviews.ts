@@ -1,4 +1,4 @@
-import { basename, dirname, resolve } from "node:path";
+import { resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { PatchOperation, PluginEntry } from "@gatewright/core";
@@ -7,18 +7,19 @@ import { silentLogger } from "@gatewright/core/diagnostics";
 import { redactPatch } from "@gatewright/inspector";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { getEntry } from "../../scan/select-webhooks.ts";
-import { writeFiles } from "../../files/write-files.ts";
-import type { Output } from "../output/write-report.ts";
+import { type Output, writeOutputs } from "../output/write-report.ts";
 import { readGivenObjects } from "../read-objects.ts";
 import { CommandError, exitCodes, exitWith } from "../../terminal/errors.ts";
 import { createColors, jsonText } from "../../terminal/output.ts";
 import { createPluginLogger } from "../../terminal/plugin-log.ts";
 import { type Print, withProgress } from "../../terminal/progress.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
-import { compareResults, createReport, type Difference, type ReplayReport } from "./compare-policies.ts";
+import { compareResults, type Difference } from "./compare-policies.ts";
 import { formatReport } from "./format-report.ts";
+import type { RecordedRequest } from "./group-reviews.ts";
 import { readRequests } from "./read-requests.ts";
-import { getRecordedResult, isSecret, replayPolicy } from "./replay-policy.ts";
+import { getRecordedResult, isSecret, type ReplayedPolicy, replayPolicy } from "./replay-policy.ts";
+import { type ReplayReport, ReplayReportBuilder } from "./replay-report.ts";
 
 /** Options of `gatewright review` for recorded reviews. */
 export interface ReplayOptions {
@@ -30,8 +31,8 @@ export interface ReplayOptions {
   readonly output?: readonly Output[];
 }
 
-/** Options of `gatewright review` that only manifests have. */
-const OF_MANIFESTS = {
+/** The options of `gatewright review` that apply only to manifests. */
+const MANIFEST_ONLY_FLAGS = {
   as: "--as",
   asGroup: "--as-group",
   diff: "--diff",
@@ -44,6 +45,9 @@ const OF_MANIFESTS = {
 };
 const DEFAULTS: Readonly<Record<string, string>> = { failOn: "denied" };
 
+const PROGRESS_INTERVAL = 1000;
+const YIELD_INTERVAL = 100;
+
 /**
  * Reviews recorded requests again, and shows the differences to an old configuration file or to the recorded results.
  *
@@ -54,6 +58,17 @@ export async function replayReviews(
   files: readonly string[],
   options: ReplayOptions,
 ): Promise<void> {
+  validateUsage(files, options);
+  const report = await withProgress(terminal, "reading", (showProgress) =>
+    compare(terminal, files, options, showProgress),
+  );
+  await writeOutputs(terminal, options.output ?? [], (format) =>
+    format === "json" ? jsonText(report) : formatReport(report, createColors(terminal)),
+  );
+  if (report.newlyDenied + report.unknown > 0) throw exitWith(exitCodes.rejected);
+}
+
+function validateUsage(files: readonly string[], options: ReplayOptions): void {
   const wrong = files.find((file) => !file.endsWith(".jsonl"));
   if (wrong !== undefined || files.length === 0) {
     const message =
@@ -61,29 +76,16 @@ export async function replayReviews(
       `reviews.jsonl${wrong === undefined ? "" : `, not ${wrong}`}`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const given = options as unknown as Readonly<Record<string, unknown>>;
-  const unused = Object.entries(OF_MANIFESTS).find(([key]) => given[key] !== DEFAULTS[key]);
-  if (unused !== undefined) {
-    const message = `${unused[1]} has no effect on recorded reviews: remove it`;
+  const values = new Map(Object.entries(options));
+  for (const [key, flag] of Object.entries(MANIFEST_ONLY_FLAGS)) {
+    if (values.get(key) === DEFAULTS[key]) continue;
+    throw new CommandError(`${flag} has no effect on recorded reviews: remove it`, exitCodes.wrongUsage);
+  }
+  const unsupported = options.output?.find(({ format }) => format !== "text" && format !== "json");
+  if (unsupported !== undefined) {
+    const message = `recorded reviews cannot be reported as ${unsupported.format}: use text or json`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const outputs = options.output ?? [];
-  const other = outputs.find(({ format }) => format !== "text" && format !== "json");
-  if (other !== undefined) {
-    const message = `recorded reviews cannot be reported as ${other.format}: use text or json`;
-    throw new CommandError(message, exitCodes.wrongUsage);
-  }
-  const report = await withProgress(terminal, "reading", (showProgress) =>
-    compare(terminal, files, options, showProgress),
-  );
-  const hasStdout = outputs.some(({ file }) => file === undefined);
-  const all: readonly Output[] = hasStdout ? outputs : [{ format: "text", file: undefined }, ...outputs];
-  for (const { format, file } of all) {
-    const text = format === "json" ? jsonText(report) : formatReport(report, createColors(terminal));
-    if (file === undefined) terminal.stdout.write(text);
-    else await writeFiles(terminal, dirname(file), new Map([[basename(file), text]]));
-  }
-  if (report.newlyDenied + report.unknown > 0) throw exitWith(exitCodes.rejected);
 }
 
 async function compare(
@@ -101,32 +103,28 @@ async function compare(
   const oldConfig = against === undefined ? undefined : await load(against);
   const { requests, notes } = await readRequests(terminal, files, showProgress);
   const given = await readGivenObjects(terminal, objects);
-  const report = createReport(requests.length, notes);
+  const report = new ReplayReportBuilder();
   const isChanged = (plugin: string) =>
     oldConfig !== undefined && !isDeepStrictEqual(getEntries(oldConfig, plugin), getEntries(newConfig, plugin));
-  const [newReads, oldReads] = [await getReads(newConfig), oldConfig && (await getReads(oldConfig))];
+  const newReads = await getReadFingerprints(newConfig);
+  const oldReads = oldConfig && (await getReadFingerprints(oldConfig));
+  const hasChangedReads = (plugin: string) =>
+    oldReads !== undefined && !isDeepStrictEqual(oldReads.get(plugin), newReads.get(plugin));
   const log = createPluginLogger(terminal);
-  const newPolicy = await replayPolicy(
-    newConfig,
-    requests,
-    given,
-    log,
-    (plugin) => oldReads !== undefined && !isDeepStrictEqual(oldReads.get(plugin), newReads.get(plugin)),
-  );
+  const newPolicy = await replayPolicy(newConfig, requests, given, log, hasChangedReads);
   try {
     const oldPolicy = oldConfig ? await replayPolicy(oldConfig, requests, given, log) : undefined;
     try {
       for (const [index, request] of requests.entries()) {
-        if (index % 1000 === 999) showProgress(`reviewed ${index + 1} of ${requests.length} requests`);
-        // Timers do not run between promises, so the progress would not be shown.
-        if (index % 100 === 99) await setImmediate();
-        const before = (await oldPolicy?.review(request)) ?? getRecordedResult(request);
-        const found = await newPolicy.review(request);
-        const redacted = redactPatch(found.patch, isSecret(request.reviews[0].request));
-        const after = oldPolicy === undefined ? { ...found, patch: redacted as PatchOperation[] } : found;
-        const difference = compareResults(request, before, after, isChanged);
-        if (difference === undefined) continue;
-        report.add(request, oldPolicy || !request.isIncomplete ? difference : INCOMPLETE);
+        const count = index + 1;
+        if (count % PROGRESS_INTERVAL === 0) showProgress(`reviewed ${count} of ${requests.length} requests`);
+        // Yield to the event loop, so that the progress timer can fire.
+        if (count % YIELD_INTERVAL === 0) await setImmediate();
+        const difference =
+          oldPolicy === undefined
+            ? await compareWithRecording(request, newPolicy)
+            : compareResults(request, await oldPolicy.review(request), await newPolicy.review(request), isChanged);
+        if (difference !== undefined) report.add(request, difference);
       }
     } finally {
       await oldPolicy?.close();
@@ -134,7 +132,16 @@ async function compare(
   } finally {
     await newPolicy.close();
   }
-  return report.finish();
+  return report.build(requests.length, notes);
+}
+
+async function compareWithRecording(request: RecordedRequest, policy: ReplayedPolicy): Promise<Difference | undefined> {
+  const before = getRecordedResult(request);
+  const after = await policy.review(request);
+  // The recorded patch is redacted, so redact the new one too before comparing them.
+  const patch = redactPatch(after.patch, isSecret(request.reviews[0].request)) as PatchOperation[];
+  const difference = compareResults(request, before, { ...after, patch }, () => false);
+  return difference !== undefined && request.isIncomplete ? INCOMPLETE : difference;
 }
 
 /** The difference of a request whose recorded result is not known. */
@@ -155,8 +162,8 @@ function getEntries({ options }: InspectedConfigFile, name: string): PluginEntry
     .filter(({ plugin }) => plugin.name === name);
 }
 
-/** Returns for each plugin a value that differs if its `reads` can keep something else of objects. */
-async function getReads({ options }: InspectedConfigFile) {
+/** Returns a fingerprint of each plugin's `reads`, which changes if the plugin might keep different fields. */
+async function getReadFingerprints({ options }: InspectedConfigFile) {
   const webhooks = await loadWebhooks(options.webhooks, silentLogger);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   return new Map(

@@ -1,0 +1,218 @@
+import type { KubernetesObject } from "@gatewright/core";
+import type { ClusterDeleteOptions } from "@gatewright/core/cluster";
+import { isEqualData } from "@gatewright/core/k8s";
+import { applyDefaults } from "../review/defaults.ts";
+import { alreadyExists, conflict, invalid, noNamespace, notAllowed, notFound, terminating } from "./errors.ts";
+import type { FakeResource } from "./served-resources.ts";
+import { copyJson, type ObjectStore } from "./object-store.ts";
+import { mergeApplied } from "./server-side-apply.ts";
+import type { WatchLog } from "./watch-log.ts";
+
+const NAMESPACES = "/namespaces";
+// How the API server completes a `generateName`. Source of the alphabet: apimachinery/pkg/util/rand
+const MAX_PREFIX_LENGTH = 58;
+const SUFFIX_LENGTH = 5;
+const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
+
+/** Writes the objects of a fake cluster with the API server's semantics, and emits their watch events. */
+export class ObjectWriter {
+  readonly #store: ObjectStore;
+  readonly #events: WatchLog;
+  /** The resources that have had objects, by id. */
+  readonly #usedResources = new Map<string, FakeResource>();
+  /** The object from the last server-side apply, by uid and field manager. */
+  readonly #lastApplied = new Map<string, KubernetesObject>();
+
+  constructor(store: ObjectStore, events: WatchLog) {
+    this.#store = store;
+    this.#events = events;
+  }
+
+  create(served: FakeResource, sent: KubernetesObject, creationTimestamp = now()): KubernetesObject {
+    if (served.subresource !== undefined) throw notAllowed();
+    const object = copyObject(sent, served);
+    const { metadata } = object;
+    const { generateName = "", namespace } = metadata;
+    if (generateName !== "") metadata.name ??= `${generateName.slice(0, MAX_PREFIX_LENGTH)}${randomSuffix()}`;
+    const { name } = metadata;
+    if (!name) throw invalid(served.groupResource, "", "metadata.name: Required value");
+    if (served.namespaced) {
+      const parent = this.#getNamespace(namespace ?? "");
+      if (parent === undefined) throw noNamespace(namespace ?? "");
+      if (parent.metadata.deletionTimestamp !== undefined) {
+        throw terminating(served.groupResource, name, namespace ?? "");
+      }
+    }
+    if (this.#store.get(served.id, name, namespace) !== undefined) throw alreadyExists(served.groupResource, name);
+    delete metadata.deletionTimestamp;
+    object.metadata = { ...metadata, uid: crypto.randomUUID(), creationTimestamp };
+    if (served.id === NAMESPACES) {
+      const labels = { ...metadata.labels, "kubernetes.io/metadata.name": name };
+      object.metadata.labels = labels;
+      object.spec ??= {};
+      object.status = { phase: "Active" };
+    }
+    return this.#put(served, "ADDED", object);
+  }
+
+  /** @throws ClusterError 404 if the object does not exist, 409 if it has changed */
+  update(served: FakeResource, sent: KubernetesObject): KubernetesObject {
+    const object = copyObject(sent, served);
+    const { name = "", namespace, resourceVersion, uid } = object.metadata;
+    const before = this.#store.get(served.id, name, namespace);
+    if (before === undefined) throw notFound(served.groupResource, name);
+    if (uid !== undefined && uid !== before.metadata.uid) {
+      throw conflict(served.groupResource, name, `the UID in the precondition is ${uid}`);
+    }
+    if (resourceVersion !== undefined && resourceVersion !== before.metadata.resourceVersion) {
+      const why = "the object has been modified; please apply your changes to the latest version and try again";
+      throw conflict(served.groupResource, name, why);
+    }
+    const after = prepareForUpdate(before, object, served);
+    // As in the API server, an update without changes creates no event and no new resourceVersion.
+    if (isEqualData(copyJson(after), before)) return before;
+    const saved = this.#put(served, "MODIFIED", after);
+    if (after.metadata.deletionTimestamp !== undefined && !hasFinalizers(after)) {
+      if (served.id === NAMESPACES) this.#finalizeNamespace(name);
+      else this.#remove(served, saved);
+    }
+    return saved;
+  }
+
+  /** Creates or updates an object with server-side apply. */
+  apply(served: FakeResource, sent: KubernetesObject, fieldManager: string): KubernetesObject {
+    const desired = copyJson(sent);
+    const { name = "", namespace, resourceVersion } = desired.metadata;
+    const live = this.#store.get(served.id, name, namespace);
+    if (live === undefined && resourceVersion !== undefined) {
+      throw conflict(served.groupResource, name, "there is no such object");
+    }
+    const getKey = ({ metadata }: KubernetesObject) => `${metadata.uid} ${fieldManager}`;
+    const saved =
+      live === undefined
+        ? this.create(served, desired)
+        : this.update(served, mergeApplied(live, this.#lastApplied.get(getKey(live)), desired));
+    this.#lastApplied.set(getKey(saved), desired);
+    return saved;
+  }
+
+  delete(served: FakeResource, name: string, { namespace, uid, resourceVersion }: ClusterDeleteOptions): void {
+    const object = this.#store.get(served.id, name, namespace);
+    if (object === undefined) throw notFound(served.groupResource, name);
+    const { metadata } = object;
+    if (uid !== undefined && uid !== metadata.uid) {
+      const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
+      throw conflict(served.groupResource, name, why);
+    }
+    if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
+      const why = `Precondition failed: ResourceVersion in precondition: ${resourceVersion}`;
+      throw conflict(served.groupResource, name, why);
+    }
+    this.#startDeletion(served, object);
+  }
+
+  /** Removes an object, or marks it as terminating if finalizers or a namespace's contents have to go first. */
+  #startDeletion(served: FakeResource, object: KubernetesObject): void {
+    const { name = "", deletionTimestamp } = object.metadata;
+    if (served.id === NAMESPACES) {
+      if (deletionTimestamp === undefined) this.#markTerminating(served, object);
+      for (const content of this.#listContents(name)) this.#startDeletion(content.served, content.object);
+      this.#finalizeNamespace(name);
+    } else if (!hasFinalizers(object)) {
+      this.#remove(served, object);
+    } else if (deletionTimestamp === undefined) {
+      this.#markTerminating(served, object);
+    }
+  }
+
+  #markTerminating(served: FakeResource, object: KubernetesObject): void {
+    const marked = copyJson(object);
+    marked.metadata.deletionTimestamp = now();
+    if (served.id === NAMESPACES) marked.status = { phase: "Terminating" };
+    this.#put(served, "MODIFIED", marked);
+  }
+
+  /** Removes a terminating namespace once it is empty, as the namespace controller does. */
+  #finalizeNamespace(name: string): void {
+    const namespace = this.#getNamespace(name);
+    const served = this.#usedResources.get(NAMESPACES);
+    if (namespace?.metadata.deletionTimestamp === undefined || served === undefined) return;
+    if (this.#listContents(name).length > 0 || hasFinalizers(namespace)) return;
+    this.#remove(served, namespace);
+  }
+
+  #put(served: FakeResource, type: "ADDED" | "MODIFIED", object: KubernetesObject): KubernetesObject {
+    this.#events.append(served.id, (resourceVersion) => {
+      object.metadata.resourceVersion = resourceVersion;
+      return { type, object: copyJson(object) };
+    });
+    this.#usedResources.set(served.id, served);
+    this.#store.put(served.id, object);
+    return object;
+  }
+
+  #remove(served: FakeResource, object: KubernetesObject): void {
+    const { namespace } = object.metadata;
+    this.#store.remove(served.id, object);
+    this.#events.append(served.id, (resourceVersion) => {
+      const last = copyJson(object);
+      last.metadata.resourceVersion = resourceVersion;
+      return { type: "DELETED", object: last };
+    });
+    // This may have been the last object of a terminating namespace.
+    if (namespace !== undefined) this.#finalizeNamespace(namespace);
+  }
+
+  #getNamespace(name: string): KubernetesObject | undefined {
+    return this.#store.get(NAMESPACES, name, undefined);
+  }
+
+  #listContents(namespace: string): { served: FakeResource; object: KubernetesObject }[] {
+    return [...this.#usedResources.values()].flatMap((served) =>
+      this.#store.list(served.id, { namespace }).map((object) => ({ served, object })),
+    );
+  }
+}
+
+/**
+ * Returns the object that a fake cluster stores after an update.
+ * Fields that users cannot change, such as `uid`, are from `before`.
+ */
+function prepareForUpdate(
+  before: KubernetesObject,
+  object: KubernetesObject,
+  { subresource, id }: FakeResource,
+): KubernetesObject {
+  const { uid, creationTimestamp, deletionTimestamp, resourceVersion } = before.metadata;
+  const kept = { uid, creationTimestamp, deletionTimestamp, resourceVersion };
+  const metadata = copyJson({ ...object.metadata, ...kept }) as KubernetesObject["metadata"];
+  if (subresource === "status") return copyJson({ ...before, status: object.status });
+  if (subresource !== undefined && subresource !== "finalize") throw notAllowed();
+  // Keep the stored status, because nearly all resources allow writing it only through the status subresource.
+  const status = id === NAMESPACES || "status" in before ? { status: before.status } : {};
+  return { ...object, metadata, ...status };
+}
+
+/** Copies an object before the fake cluster stores it, so that the caller cannot change the stored object. */
+function copyObject(sent: KubernetesObject, { apiVersion, namespaced }: FakeResource): KubernetesObject {
+  // The API server never stores `stringData`, so a plugin that reads a Secret finds only `data`.
+  const isSecret = apiVersion === "v1" && sent.kind === "Secret";
+  const object = copyJson(isSecret ? applyDefaults({ ...sent, apiVersion }) : sent);
+  const metadata = { ...object.metadata };
+  delete metadata.managedFields;
+  if (!namespaced) delete metadata.namespace;
+  return { ...object, apiVersion, metadata };
+}
+
+function hasFinalizers({ metadata }: KubernetesObject): boolean {
+  return (metadata.finalizers ?? []).length > 0;
+}
+
+function now(): string {
+  return `${new Date().toISOString().slice(0, 19)}Z`;
+}
+
+function randomSuffix(): string {
+  const letter = () => ALPHABET[Math.floor(Math.random() * ALPHABET.length)];
+  return Array.from({ length: SUFFIX_LENGTH }, letter).join("");
+}

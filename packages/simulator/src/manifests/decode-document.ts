@@ -1,0 +1,111 @@
+import { type Alias, isAlias, isMap, isScalar, isSeq, type Node, type Scalar } from "yaml";
+import { ManifestError, TEMPLATE_HINT } from "./manifest-error.ts";
+import type { ParsedDocument } from "./parse-document.ts";
+
+// Limits on alias expansion, without which nested aliases could turn a small text into gigabytes.
+const MAX_ALIASED_NODES = 400_000;
+const MAX_ALIASED_RATIO = 0.99;
+const MIN_NODES_FOR_RATIO = 1000;
+
+/**
+ * Converts a document to the JSON value that kubectl would read.
+ *
+ * Source: go.yaml.in/yaml/v2/decode.go and sigs.k8s.io/yaml/yaml.go
+ *
+ * @throws ManifestError
+ */
+export function decodeDocument(document: ParsedDocument): unknown {
+  return new Decoder(document).decode(document.root);
+}
+
+class Decoder {
+  readonly #document: ParsedDocument;
+  /** The anchors that are being expanded. */
+  readonly #expanding = new Set<Node>();
+  #nodes = 0;
+  #aliasedNodes = 0;
+
+  constructor(document: ParsedDocument) {
+    this.#document = document;
+  }
+
+  decode(node: unknown): unknown {
+    this.#nodes++;
+    if (this.#expanding.size > 0) this.#aliasedNodes++;
+    if (isAlias(node)) return this.#decodeAlias(node);
+    if (isMap(node)) return Object.fromEntries(this.#addEntries(new Map(), node));
+    if (isSeq(node)) return node.items.map((item) => this.decode(item));
+    const value = isScalar(node) ? resolveScalar(node) : null;
+    if (Number.isNaN(value)) throw this.#error("this number cannot be represented in JSON", node);
+    return value;
+  }
+
+  #decodeAlias(alias: Alias): unknown {
+    const target = this.#document.anchors.get(alias);
+    if (target === undefined) throw this.#error(`there is no anchor &${alias.source}`, alias);
+    if (this.#expanding.has(target)) throw this.#error(`the anchor &${alias.source} contains itself`, alias);
+    const exceedsRatio = this.#nodes > MIN_NODES_FOR_RATIO && this.#aliasedNodes > MAX_ALIASED_RATIO * this.#nodes;
+    if (this.#aliasedNodes > MAX_ALIASED_NODES || exceedsRatio) throw this.#error("too many aliases", alias);
+    this.#expanding.add(target);
+    const value = this.decode(target);
+    this.#expanding.delete(target);
+    return value;
+  }
+
+  #addEntries(entries: Map<string, unknown>, node: unknown): Map<string, unknown> {
+    const map = isAlias(node) ? this.#document.anchors.get(node) : node;
+    if (!isMap(map)) throw this.#error("<< needs a map, or a list of maps", node);
+    for (const { key, value } of map.items) {
+      if (isScalar(key) && key.source === "<<" && key.type === "PLAIN") {
+        // Merge a list in reverse, because its earlier maps take precedence.
+        const merged = isSeq(value) ? value.items.toReversed() : [value];
+        for (const source of merged) this.#addEntries(entries, source);
+      } else {
+        entries.set(this.#decodeKey(key), this.decode(value));
+      }
+    }
+    return entries;
+  }
+
+  #decodeKey(node: unknown): string {
+    const key = this.decode(node);
+    if (typeof key === "string") return key;
+    if (typeof key === "number" || typeof key === "boolean") return String(key);
+    // Mention templates, because `{{ .Values.name }}` parses as a map whose key is a map.
+    throw this.#error(`a key must be a string, not a map, a list or null. ${TEMPLATE_HINT}`, node);
+  }
+
+  #error(message: string, node: unknown): ManifestError {
+    const offset = (node as Node | null)?.range?.[0] ?? 0;
+    return new ManifestError(`invalid Kubernetes YAML: ${message}`, this.#document.toPlace(offset));
+  }
+}
+
+const WORDS: readonly (readonly [value: unknown, words: RegExp])[] = [
+  [true, /^(?:y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/],
+  [false, /^(?:n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/],
+  [null, /^(?:~|null|Null|NULL|)$/],
+  // JSON has neither infinity nor NaN, so map both to NaN, which the decoder rejects.
+  [Number.NaN, /^(?:[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/],
+];
+const INTEGER = /^([-+]?)(?:0o?(?<octal>[0-7]+)|(?<other>0x[\da-f]+|0b[01]+|0|[1-9]\d*))$/i;
+const FLOAT = /^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?$/i;
+
+/**
+ * Returns the value of a scalar. For example, the value of `yes` is true, and the value of `0644` is 420. Source:
+ * go.yaml.in/yaml/v2/resolve.go
+ */
+export function resolveScalar({ source: text = "", type, tag }: Scalar): unknown {
+  if (tag === "tag:yaml.org,2002:binary") return Buffer.from(text, "base64").toString();
+  const isTyped = /^tag:yaml\.org,2002:(?:int|float|bool|null)$/.test(tag ?? "");
+  if (!isTyped && (tag !== undefined || type !== "PLAIN")) return text;
+  const word = WORDS.find(([, words]) => words.test(text));
+  if (word !== undefined) return word[0];
+  // Remove digit separators, as in `1_000`.
+  const plain = text.replaceAll(/^[-+\d]/.test(text) ? /_/g : /(?<=\d)_(?=\d)/g, "");
+  const [, sign, octal, other] = INTEGER.exec(plain) ?? [];
+  const integer = Number(octal === undefined ? other : `0o${octal}`);
+  if (integer < 2 ** 64) return sign === "-" ? -integer : integer;
+  const float = FLOAT.test(plain) ? Number(plain) : Number.NaN;
+  return Number.isFinite(float) ? float : text;
+}

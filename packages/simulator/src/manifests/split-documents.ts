@@ -1,0 +1,66 @@
+import { ManifestError } from "./manifest-error.ts";
+
+export interface DocumentText {
+  readonly file: string;
+  readonly text: string;
+  /** Number of the first line in the file. */
+  readonly line: number;
+}
+
+/**
+ * Splits a stream of JSON objects or YAML documents.
+ *
+ * @throws ManifestError if a `---` separator has content on its line
+ */
+export function splitDocuments(file: string, text: string): DocumentText[] {
+  return splitJson(file, text) ?? splitYaml(file, text);
+}
+
+const countLines = (text: string) => text.split("\n").length - 1;
+
+/** Splits a sequence of JSON objects, which needs no separators. Returns undefined for other texts. */
+function splitJson(file: string, text: string): DocumentText[] | undefined {
+  if (!/^\s*\{/.test(text)) return undefined;
+  const documents: DocumentText[] = [];
+  let depth = 0;
+  let start = 0;
+  let line = 1;
+  // Match whole strings too, so that the braces in them aren't counted.
+  for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"|[{}]/g)) {
+    if (token === "{") depth++;
+    if (token !== "}" || --depth > 0) continue;
+    const documentText = text.slice(start, index + 1);
+    if (!isJson(documentText)) return undefined;
+    documents.push({ file, text: documentText, line });
+    start = index + 1;
+    line += countLines(documentText);
+  }
+  return text.slice(start).trim() === "" ? documents : undefined;
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Splits a text at lines that contain only `---` and a comment, as kubectl does. */
+function splitYaml(file: string, text: string): DocumentText[] {
+  const documents: DocumentText[] = [];
+  let start = 0;
+  let line = 1;
+  for (const { 0: separator, 1: rest = "", index } of text.matchAll(/^---(.*)/gm)) {
+    const documentText = text.slice(start, index);
+    documents.push({ file, text: documentText, line });
+    start = index + separator.length;
+    line += countLines(documentText);
+    if (!/^\s*(?:#|$)/.test(rest)) {
+      const message = "invalid Kubernetes YAML: --- must be on a line by itself";
+      throw new ManifestError(message, { file, line, column: 1 });
+    }
+  }
+  return [...documents, { file, text: text.slice(start), line }];
+}

@@ -1,0 +1,72 @@
+/** Simulates the API server's built-in admission plugins that mutate Pods. */
+import type { KubernetesObject } from "@gatewright/core";
+import { asArray, asObject } from "../objects/unstructured.ts";
+import { asRecords, type Fields, getContainers } from "./fields.ts";
+
+const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
+// In a real cluster, the last five characters are random.
+const TOKEN_VOLUME = "kube-api-access-x7k2p";
+
+/** Applies the admission plugins DefaultTolerationSeconds, Priority and ServiceAccount to a Pod. */
+export function runAdmissionPlugins(spec: Fields): void {
+  const tolerations = asRecords(spec["tolerations"]);
+  const missing = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].filter(
+    (taint) => !tolerations.some(({ key = taint, effect = "NoExecute" }) => key === taint && effect === "NoExecute"),
+  );
+  spec["tolerations"] = [
+    ...tolerations,
+    ...missing.map((key) => ({
+      key,
+      operator: "Exists",
+      effect: "NoExecute",
+      tolerationSeconds: 300,
+    })),
+  ];
+  const { priorityClassName } = spec;
+  if (priorityClassName === undefined) spec["priority"] ??= 0;
+  if (priorityClassName === "system-cluster-critical") spec["priority"] ??= 2_000_000_000;
+  if (priorityClassName === "system-node-critical") spec["priority"] ??= 2_000_001_000;
+  if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
+}
+
+/**
+ * Returns a new Pod after the second run of the admission plugin ServiceAccount, which mounts the token into the
+ * containers that webhooks have added. Returns other objects unchanged.
+ */
+export function mountTokenAgain(object: KubernetesObject): KubernetesObject {
+  const isPod = object.apiVersion === "v1" && object.kind === "Pod";
+  if (!isPod || findTokenVolume(asObject(object.spec)) === undefined) return object;
+  const pod = structuredClone(object);
+  const spec = asObject(pod.spec);
+  if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
+  return pod;
+}
+
+function findTokenVolume(spec: Fields): string | undefined {
+  return asRecords(spec["volumes"])
+    .map(({ name }) => String(name))
+    .find((name) => name.startsWith("kube-api-access-"));
+}
+
+/** Source: `mountServiceAccountToken` in kubernetes/plugin/pkg/admission/serviceaccount/admission.go */
+function mountToken(spec: Fields): void {
+  const existing = findTokenVolume(spec);
+  const unmounted = getContainers(spec).filter(
+    ({ volumeMounts }) => !asRecords(volumeMounts).some(({ mountPath }) => mountPath === TOKEN_PATH),
+  );
+  if (unmounted.length === 0) return;
+  for (const container of unmounted) {
+    container["volumeMounts"] = [
+      ...asArray(container["volumeMounts"]),
+      { name: existing ?? TOKEN_VOLUME, readOnly: true, mountPath: TOKEN_PATH },
+    ];
+  }
+  if (existing !== undefined) return;
+  const fieldRef = { apiVersion: "v1", fieldPath: "metadata.namespace" };
+  const sources = [
+    { serviceAccountToken: { expirationSeconds: 3607, path: "token" } },
+    { configMap: { name: "kube-root-ca.crt", items: [{ key: "ca.crt", path: "ca.crt" }] } },
+    { downwardAPI: { items: [{ path: "namespace", fieldRef }] } },
+  ];
+  spec["volumes"] = [...asArray(spec["volumes"]), { name: TOKEN_VOLUME, projected: { sources, defaultMode: 0o644 } }];
+}

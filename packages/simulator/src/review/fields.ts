@@ -1,0 +1,20 @@
+/** Helpers for editing decoded objects in place. The objects aren't validated, so any field can have any type. */
+import { isRecord } from "@gatewright/core/k8s";
+import { asArray, asObject } from "../objects/unstructured.ts";
+import { sortKeys } from "./shapes.ts";
+
+export type Fields = Record<string, unknown>;
+
+/** Returns the elements of a list that are objects. */
+export const asRecords = (list: unknown): Fields[] => asArray(list).filter(isRecord);
+
+export const getContainers = (spec: Fields): Fields[] => [
+  ...asRecords(spec["initContainers"]),
+  ...asRecords(spec["containers"]),
+];
+
+/** Merges entries into an object's labels or annotations. */
+export function addMetadata(object: Fields, field: "labels" | "annotations", added: Fields): void {
+  const metadata = object["metadata"];
+  if (isRecord(metadata)) metadata[field] = sortKeys({ ...asObject(metadata[field]), ...added });
+}

@@ -1,0 +1,56 @@
+import { dirname, resolve } from "node:path";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { parseManifests, type Place } from "@gatewright/simulator/manifests";
+import { readRegularFile } from "./read-regular-file.ts";
+
+/** Matches the name of the file that tells kustomize how to build a folder. */
+export const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
+
+/** The fields that refer to resources, to kustomize's own configuration files, and to other files. */
+export const RESOURCE_FIELDS = ["resources", "bases", "components"];
+export const CONFIGURATION_FIELDS = ["generators", "transformers", "validators"];
+const FILE_FIELDS = ["crds", "configurations", "patchesstrategicmerge", "path", "files", "envs", "env"];
+
+/** Folds a field name's case as Go's decoder does. Uppercasing first also turns `ſ` into `s`. */
+export const normalizeField = (key: string) => key.toUpperCase().toLowerCase();
+
+/** The paths in a kustomization, or in another configuration file of kustomize. */
+export interface Kustomization {
+  readonly isComponent: boolean;
+  readonly references: readonly Reference[];
+}
+
+export interface Reference {
+  readonly field: string;
+  /** The path as it is written, or a URL. */
+  readonly text: string;
+  readonly absolutePath: string;
+  readonly place: Place;
+}
+
+/** @throws ManifestError */
+export async function readKustomization(file: string): Promise<Kustomization> {
+  const documents = parseManifests(file, (await readRegularFile(file)).toString());
+  const references = documents.flatMap(({ object, placeOf }) =>
+    findPaths(object).map(
+      ({ field, text, pointer }): Reference => ({
+        field,
+        text,
+        absolutePath: resolve(dirname(file), text),
+        place: { file, line: 1, column: 1, ...placeOf?.(pointer) },
+      }),
+    ),
+  );
+  return { isComponent: getPath(documents[0]?.object, "kind") === "Component", references };
+}
+
+function findPaths(value: unknown, field = "", pointer = ""): { field: string; text: string; pointer: string }[] {
+  if (typeof value === "string") {
+    if (![...RESOURCE_FIELDS, ...CONFIGURATION_FIELDS, ...FILE_FIELDS].includes(field)) return [];
+    // Strip the key from a `files` entry such as `app.conf=production.conf`.
+    return [{ field, text: value.replace(/^[^/=\n]*=/, ""), pointer }];
+  }
+  return Object.entries(value ?? {}).flatMap(([key, child]) =>
+    findPaths(child, Array.isArray(value) ? field : normalizeField(key), `${pointer}/${key}`),
+  );
+}

@@ -1,0 +1,101 @@
+import { stat } from "node:fs/promises";
+import { isDeepStrictEqual } from "node:util";
+import type { KubernetesObject } from "@gatewright/core";
+import type { SourceObject } from "@gatewright/simulator";
+import { asString, getPath } from "@gatewright/simulator/unstructured";
+import jsonPatch from "fast-json-patch";
+import type { Place } from "@gatewright/simulator/manifests";
+import { readRegularFile } from "./read-regular-file.ts";
+
+/** Annotation with the file from which kustomize has read an object. */
+const ORIGIN = "config.kubernetes.io/origin";
+
+interface LocateOptions {
+  /** The absolute path of the kustomization that was built. */
+  readonly kustomization: string;
+  /** Converts the path in an origin annotation to an absolute path. */
+  readonly resolveOrigin: (origin: string) => string;
+  readonly parse: (file: string, text: string) => readonly SourceObject[];
+}
+
+/**
+ * Maps kustomize's output back to its source files. An unchanged field gets its position in the source, and a field
+ * that kustomize has changed points to the start of the kustomization.
+ */
+export async function locateSources(
+  built: readonly SourceObject[],
+  { kustomization, resolveOrigin, parse }: LocateOptions,
+): Promise<SourceObject[]> {
+  const texts = new Map<string, string>();
+  const objects: SourceObject[] = [];
+  for (const builtObject of built) {
+    const { object, origin } = splitOrigin(builtObject.object as KubernetesObject);
+    const claimed = origin === undefined ? kustomization : resolveOrigin(origin);
+    // A patch can forge the annotation, so trust it only if it names a regular file.
+    const stats = await stat(claimed).catch(() => undefined);
+    const file = stats?.isFile() ? claimed : kustomization;
+    const text = texts.get(file) ?? (await readRegularFile(file)).toString();
+    texts.set(file, text);
+    const source = findSource(object, parse(file, text));
+    const placeOf = (pointer: string): Place => {
+      const inSource = pointer === "" ? "" : findUnchangedField(source?.object, object, pointer);
+      if (inSource === undefined) return { file: kustomization, line: 1, column: 1 };
+      return { file, line: 1, column: 1, ...source?.placeOf?.(inSource) };
+    };
+    objects.push({ object, file, placeOf });
+  }
+  // Restore the order within each file, because kustomize sorts its output by kind.
+  const getLine = ({ placeOf }: SourceObject) => placeOf?.("")?.line ?? 0;
+  const byFile = Map.groupBy(objects, ({ file }) => file);
+  return [...byFile.values()].flatMap((group) => group.toSorted((a, b) => getLine(a) - getLine(b)));
+}
+
+/** Removes the annotation of kustomize from an object, and returns the path in this annotation. */
+function splitOrigin(built: KubernetesObject): { object: KubernetesObject; origin?: string } {
+  const { [ORIGIN]: origin = "", ...annotations } = built.metadata?.annotations ?? {};
+  const { annotations: _, ...metadata } = built.metadata ?? {};
+  const isEmpty = Object.keys(annotations).length === 0;
+  const path = /^(?:path|configuredIn): (.*)$/m.exec(origin)?.[1];
+  return {
+    object: { ...built, metadata: isEmpty ? metadata : { ...metadata, annotations } },
+    ...(path !== undefined && { origin: path }),
+  };
+}
+
+/** Finds the document from which kustomize has built an object. kustomize can add a prefix or a suffix to its name. */
+function findSource(
+  { kind, metadata }: KubernetesObject,
+  documents: readonly SourceObject[],
+): SourceObject | undefined {
+  const getName = ({ object }: SourceObject) => asString(getPath(object, "metadata", "name")) ?? "";
+  const sameKind = documents.filter(({ object }) => getPath(object, "kind") === kind);
+  return (
+    sameKind.find((candidate) => getName(candidate) === metadata?.name) ??
+    sameKind.find((candidate) => metadata?.name?.includes(getName(candidate))) ??
+    documents[0]
+  );
+}
+
+/** Returns the JSON pointer that a field of a built object has in its source; undefined if kustomize has changed it. */
+function findUnchangedField(source: unknown, built: unknown, pointer: string): string | undefined {
+  let before = source;
+  let after = built;
+  let inSource = "";
+  for (let key of pointer.split("/").slice(1)) {
+    after = getMember(after, key);
+    const name = getPath(after, "name");
+    // Match list items such as containers by name, because a patch can reorder them.
+    if (Array.isArray(before) && name !== undefined) {
+      const index = before.findIndex((item) => getPath(item, "name") === name);
+      if (index === -1) return undefined;
+      key = String(index);
+    }
+    before = getMember(before, key);
+    inSource += `/${key}`;
+  }
+  return isDeepStrictEqual(before, after) ? inSource : undefined;
+}
+
+function getMember(value: unknown, escapedKey: string): unknown {
+  return (Object(value) as Record<string, unknown>)[jsonPatch.unescapePathComponent(escapedKey)];
+}

@@ -1,0 +1,110 @@
+import { readdir, stat } from "node:fs/promises";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { CommandError, exitCodes } from "../terminal/errors.ts";
+import { oneLine, shellQuote } from "../terminal/output.ts";
+import { KUSTOMIZATION, readKustomization } from "./kustomization-file.ts";
+
+/** Matches the names of files with expected results of Kuttl and Chainsaw tests, such as `00-assert.yaml`. */
+const EXPECTATION = /(?:^|-)assert[-.]|^\d+-errors?[-.]/;
+
+/** A file or folder that was skipped. */
+interface Note {
+  readonly path: string;
+  readonly reason: string;
+}
+
+/** Absolute paths of the manifests and kustomizations in a folder. */
+interface Listing {
+  readonly files: readonly string[];
+  /** Kustomizations that are not the base of another one. */
+  readonly kustomizations: readonly string[];
+  readonly notes: readonly Note[];
+}
+
+/**
+ * Lists the manifests in a folder. If `path` is a file, lists only this file.
+ *
+ * @throws CommandError if the folder has no manifests, or is a Helm chart
+ */
+export async function listManifests(
+  cwd: string,
+  path: string,
+  isExcluded: (name: string) => boolean,
+): Promise<Listing> {
+  const fail = (why: string): never => {
+    throw new CommandError(`${oneLine(path)} ${why}`, exitCodes.wrongUsage);
+  };
+  const root = resolve(cwd, path);
+  const found = await stat(root).catch((error) => fail(`cannot be read: ${describeFileError(error)}`));
+  if (!found.isDirectory()) return { files: [root], kustomizations: [], notes: [] };
+  // With `withFileTypes`, links to folders are not followed, as in kubectl and git. Such links can be circular.
+  const entries = await readdir(root, { recursive: true, withFileTypes: true });
+  const all = entries
+    .filter((entry) => !entry.isDirectory() && isManifest(entry.name))
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .filter((file) => !isExcluded(relative(cwd, file).replaceAll(sep, "/")))
+    .sort();
+  if (all.length === 0) fail("has no .yaml, .yml or .json file");
+  const hidden = new Set(all.flatMap((file) => findHiddenFolder(root, file) ?? []));
+  const charts = all.filter((file) => basename(file) === "Chart.yaml").map((file) => dirname(file));
+  if (charts.includes(root)) {
+    fail(`is a Helm chart: use helm template ${shellQuote(oneLine(path))} | gatewright review -`);
+  }
+
+  const applied = all.filter((file) => !isIn(hidden, file) && !isIn(charts, file));
+  const kustomizations = await Promise.all(
+    applied.filter(isKustomization).map(async (file) => {
+      // Ignore an error here, because `buildKustomization` will report it.
+      const content = await readKustomization(file).catch(() => undefined);
+      return { file, folder: dirname(file), ...content };
+    }),
+  );
+  const used = new Set(
+    kustomizations.flatMap(({ references = [] }) => references.map(({ absolutePath }) => absolutePath)),
+  );
+  const folders = kustomizations.map(({ folder }) => folder);
+  const files = applied.filter((file) => !isKustomization(file));
+  const outermostCharts = charts.filter((folder) => !isIn(charts, folder));
+  const unused = files.filter((file) => isIn(folders, file) && !used.has(file));
+  return {
+    files: files.filter((file) => !isIn(folders, file) && !isExpectation(file)),
+    kustomizations: kustomizations
+      // Skip bases and components, which are built as part of the kustomizations that use them.
+      .filter(({ folder, isComponent }) => folder === root || !(used.has(folder) || isComponent))
+      .map(({ file }) => file),
+    notes: [
+      ...summarize([...hidden], "is a hidden folder"),
+      ...summarize(outermostCharts, "is a Helm chart: review the output of helm template"),
+      ...summarize(unused, "is not used by any kustomization"),
+      ...summarize(files.filter(isExpectation), "is the expected result of a test"),
+    ],
+  };
+}
+
+/** Returns one note that names the first path and counts the others, or no note if there are no paths. */
+function summarize([first, ...others]: readonly string[], reason: string): Note[] {
+  if (first === undefined) return [];
+  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
+  return [{ path: first, reason: `${reason}${more}` }];
+}
+
+const isIn = (folders: Iterable<string>, file: string) =>
+  [...folders].some((folder) => file.startsWith(`${folder}${sep}`));
+const isKustomization = (file: string) => KUSTOMIZATION.test(basename(file));
+const isExpectation = (file: string) => EXPECTATION.test(basename(file));
+
+/** Returns whether a file is named like a manifest or a kustomization. */
+export function isManifest(name: string): boolean {
+  return /\.(?:ya?ml|json)$/.test(name) || isKustomization(name);
+}
+
+/** Returns the path of the outermost hidden folder that contains a file. */
+function findHiddenFolder(path: string, file: string): string | undefined {
+  const parts = dirname(relative(path, file)).split(sep);
+  const index = parts.findIndex((part) => /^\.[^.]/.test(part));
+  return index === -1 ? undefined : join(path, ...parts.slice(0, index + 1));
+}
+
+export function describeFileError({ code, message }: NodeJS.ErrnoException): string {
+  return code === "ENOENT" ? "the file does not exist" : message;
+}

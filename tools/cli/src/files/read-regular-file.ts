@@ -1,0 +1,12 @@
+import { readFile, stat } from "node:fs/promises";
+import { ManifestError } from "@gatewright/simulator/manifests";
+
+/**
+ * Reads a file, but rejects anything else, such as a link to `/dev/zero` that would exhaust the memory.
+ *
+ * @throws ManifestError
+ */
+export async function readRegularFile(file: string): Promise<Buffer> {
+  if ((await stat(file)).isFile()) return readFile(file);
+  throw new ManifestError("not a regular file", { file, line: 1, column: 1 });
+}

@@ -1,0 +1,82 @@
+/** Looks inside the configurations and source files of plugins for things that won't work in a cluster. */
+import { basename } from "node:path";
+import { createIssue, type LocatedIssue } from "@gatewright/core/config";
+import type { ConfigFile } from "@gatewright/server";
+import type { InspectedConfigFile } from "@gatewright/server/config";
+import { isLoopback } from "./loopback.ts";
+import { getEntry } from "../scan/select-webhooks.ts";
+import type { Installation } from "./installation.ts";
+import { ADD_TO_IMAGE_HINT, describeUnmountedFile, isSiblingFile } from "./check-installation.ts";
+
+/** Returns the files and packages of all plugins and conversions, each with its place in the configuration file. */
+export function listModules({ webhooks, conversions = [] }: ConfigFile): { specifier: string; pointer: string }[] {
+  return [
+    ...Object.entries(webhooks).flatMap(([name, { plugins }]) =>
+      plugins.map(({ plugin }, index) => ({ specifier: plugin, pointer: `/webhooks/${name}/plugins/${index}/plugin` })),
+    ),
+    ...conversions.map((specifier, index) => ({ specifier, pointer: `/conversions/${index}` })),
+  ];
+}
+
+/** Matches a URL in JSON. */
+const URL_VALUE = /"(https?:\/\/[^"\s]+)"/g;
+/** Matches a JSON property that names a file by convention: `file`, `caFile` or `ca_file`, but not `profile`. */
+const FILE_PROPERTY = /"(file|\w*(?:File|_file))":"([^"]+)"/g;
+
+/**
+ * Finds URLs and files in plugin configurations that the server's pods can't reach. These are only warnings, because a
+ * plugin might never call the URL, and the image might contain the file.
+ */
+export function checkPluginConfigs({ file, options }: InspectedConfigFile): LocatedIssue[] {
+  const { networkPolicy = {}, volumes = [] } = file.deployment ?? {};
+  const { enabled = true, egress = [] } = networkPolicy;
+  const mounted = ["/var/run/secrets", ...volumes.map(({ path }) => path)];
+  return Object.entries(options.webhooks).flatMap(([name, { plugins }]) =>
+    plugins.map(getEntry).flatMap(({ plugin: { definition, config } }, index) => {
+      const json = JSON.stringify(config ?? {});
+      const isEgressBlocked = enabled && egress.length === 0 && definition.connects === undefined;
+      const messages = [...checkUrls(json, isEgressBlocked), ...checkFilePaths(json, mounted)];
+      return messages.map((message) => createIssue(`/webhooks/${name}/plugins/${index}/config`, message));
+    }),
+  );
+}
+
+function checkUrls(json: string, isEgressBlocked: boolean): string[] {
+  return [...json.matchAll(URL_VALUE)].flatMap(([, url = ""]) => {
+    if (URL.canParse(url) && isLoopback(new URL(url).hostname)) {
+      return `in a cluster, ${url} is the server's own pod: use the service's in-cluster address`;
+    }
+    if (!isEgressBlocked) return [];
+    return `the NetworkPolicy blocks calls to ${url}: add connects to the plugin, or set deployment.networkPolicy.egress`;
+  });
+}
+
+function checkFilePaths(json: string, mounted: readonly string[]): string[] {
+  return [...json.matchAll(FILE_PROPERTY)].flatMap(([, key, path = ""]) => {
+    const reason = describeUnmountedFile(path, mounted);
+    return reason === undefined ? [] : `${key}: ${reason}`;
+  });
+}
+
+/** Matches the imports in a TypeScript file. Type imports do not match, because Node removes them. */
+const IMPORT =
+  /^\s*(?:import(?!\s+type\b)(?:[^"';]*?\bfrom)?\s*|export(?!\s+type\b)\s[^"';=(]*?\bfrom\s*)["']([^"']+)["']/gm;
+
+/**
+ * Finds imports that fail when the server loads a plugin file in its pods. Plugin files can import only
+ * `@gatewright/core` and Node's own modules.
+ */
+export function checkPluginFiles(file: ConfigFile, pluginFiles: Installation["pluginFiles"] = {}): LocatedIssue[] {
+  return listModules(file).flatMap(({ specifier, pointer }) => {
+    const text = isSiblingFile(specifier) ? (pluginFiles[basename(specifier)] ?? "") : "";
+    return [...text.matchAll(IMPORT)]
+      .map(([, module = ""]) => module)
+      .filter((module) => !/^(?:node:|@gatewright\/core(?:$|\/))/.test(module))
+      .map((module) =>
+        createIssue(
+          pointer,
+          `imports "${module}", but a plugin file can import only @gatewright/core: ${ADD_TO_IMAGE_HINT}`,
+        ),
+      );
+  });
+}
