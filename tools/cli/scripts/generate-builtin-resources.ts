@@ -29,12 +29,12 @@ export function toServedResources(lists: readonly ApiResourceList[]): ServedReso
   });
   const byResource = Map.groupBy(entries, ({ group, resource }) => `${group}/${resource}`);
   const ranked = [...byResource].map(([key, related]) => {
-    const wholes = related.filter(({ subresource }) => subresource === undefined);
-    if (wholes[0] === undefined) throw new Error(`The discovery has only subresources of ${key}`);
-    const { group, resource, namespaced } = wholes[0];
-    const versions = wholes.map(({ version }) => version).toSorted();
+    const mainEntries = related.filter(({ subresource }) => subresource === undefined);
+    if (mainEntries[0] === undefined) throw new Error(`The discovery has only subresources of ${key}`);
+    const { group, resource, namespaced } = mainEntries[0];
+    const versions = mainEntries.map(({ version }) => version).toSorted();
     const subresources = [...new Set(related.flatMap(({ subresource }) => subresource ?? []))].toSorted();
-    const isCommon = wholes.some(({ version, verbs }) => /^v\d+$/.test(version) && verbs.includes("create"));
+    const isCommon = mainEntries.some(({ version, verbs }) => /^v\d+$/.test(version) && verbs.includes("create"));
     const sortKey = `${group} ${isCommon ? 0 : 1} ${resource}`;
     return { sortKey, served: { group, resource, versions, namespaced, subresources } };
   });

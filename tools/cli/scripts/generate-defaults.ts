@@ -3,13 +3,17 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@gatewright/core/k8s";
+import { asArray, asObject } from "@gatewright/simulator/unstructured";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { startControlPlane } from "@gatewright/testing/control-plane";
 import { recordRequests } from "../test/review/record-requests.ts";
 import { samples } from "../test/review/samples.ts";
 
 /** An object before and after the API server added default values. */
-type Pair = readonly [sent: unknown, received: unknown];
+interface Pair {
+  readonly sent: unknown;
+  readonly received: unknown;
+}
 type Defaults = Record<string, unknown>;
 
 /** Path of the Pod specification in a PodTemplate. */
@@ -21,33 +25,31 @@ const COMPUTED =
   /^metadata\.(?!finalizers)|^data$|^subjects|^spec\.(?:selector|limits|names\.)|\.(?:requests|volumeMounts)\b/;
 
 /** Returns the paths of the fields that the API server added to an object, such as `containers[*].resources`. */
-function findAdded([sent, received]: Pair, prefix = ""): string[] {
+function findAdded({ sent, received }: Pair, prefix = ""): string[] {
   if (Array.isArray(sent) && Array.isArray(received)) {
-    return sent.flatMap((item, index) => findAdded([item, received[index]], `${prefix}[*]`));
+    return sent.flatMap((item, index) => findAdded({ sent: item, received: received[index] }, `${prefix}[*]`));
   }
   if (!isRecord(sent) || !isRecord(received)) return [];
   return Object.keys(received).flatMap((key) => {
     const path = prefix === "" ? key : `${prefix}.${key}`;
+    // Skip map keys such as label names, which a dotted path can't represent.
     if (/[./]/.test(key)) return [];
-    return key in sent ? findAdded([sent[key], received[key]], path) : [path];
+    return key in sent ? findAdded({ sent: sent[key], received: received[key] }, path) : [path];
   });
 }
 
 /** Returns the values of a field before and after the API server added default values. */
 function getPairs(pairs: readonly Pair[], path: string): Pair[] {
   let found = [...pairs];
-  for (const part of path.split(/(?=\[\*\])|\./)) {
-    found = found.flatMap(([sent, received]): Pair[] => {
-      if (part === "[*]") {
-        return (Array.isArray(sent) ? sent : []).map((item, index) => [
-          item,
-          (received as unknown[] | undefined)?.[index],
-        ]);
-      }
-      return isRecord(sent) ? [[sent[part], isRecord(received) ? received[part] : undefined]] : [];
-    });
-  }
+  // Splits `ports[*].protocol` into `ports`, `[*]` and `protocol`.
+  for (const segment of path.split(/(?=\[\*\])|\./)) found = found.flatMap((pair) => getChildren(pair, segment));
   return found;
+}
+
+function getChildren({ sent, received }: Pair, segment: string): Pair[] {
+  if (segment === "[*]")
+    return asArray(sent).map((item, index) => ({ sent: item, received: asArray(received)[index] }));
+  return isRecord(sent) ? [{ sent: sent[segment], received: asObject(received)[segment] }] : [];
 }
 
 /** Returns the default values that are the same in all objects, by the path of the field. */
@@ -56,12 +58,12 @@ function deriveDefaults(pairs: readonly Pair[]): Defaults {
   for (const path of new Set(pairs.flatMap((pair) => findAdded(pair)))) {
     if (COMPUTED.test(path)) continue;
     const values = getPairs(pairs, path);
-    const [first, ...others] = values.filter(([sent]) => sent === undefined);
-    const isConstant = others.every(([, value]) => isDeepStrictEqual(value, first?.[1]));
+    const [first, ...others] = values.filter(({ sent }) => sent === undefined);
+    const isConstant = others.every(({ received }) => isDeepStrictEqual(received, first?.received));
     const isExtended = values.some(
-      ([sent, value]) => Array.isArray(sent) && sent.length !== (value as unknown[])?.length,
+      ({ sent, received }) => Array.isArray(sent) && sent.length !== (received as unknown[])?.length,
     );
-    if (isConstant && !isExtended) defaults[path] = first?.[1];
+    if (isConstant && !isExtended) defaults[path] = first?.received;
     else console.log(`  not a constant: ${path}`);
   }
   return defaults;
@@ -84,22 +86,22 @@ async function receiveSamples(): Promise<{ version: string; pairs: Map<string, P
   for (const sample of samples) {
     const received = await recorder.receive(sample);
     const type = `${sample.apiVersion} ${sample.kind}`;
-    pairs.set(type, [...(pairs.get(type) ?? []), [sample, received]]);
+    pairs.set(type, [...(pairs.get(type) ?? []), { sent: sample, received }]);
   }
   await recorder.close();
   return { version: plane.version, pairs };
 }
 
 const { version, pairs } = await receiveSamples();
-const all = new Map(
-  [...pairs].map(([type, ofType]) => {
+const defaultsByType = new Map(
+  [...pairs].map(([type, typePairs]) => {
     console.log(type);
-    return [type, deriveDefaults(ofType)];
+    return [type, deriveDefaults(typePairs)];
   }),
 );
 // Pods have the same defaults in all workloads, so these defaults are derived only from PodTemplates.
-const podSpec = select(all.get("v1 PodTemplate") ?? {}, POD_SPEC);
-const objects = [...all].map(([type, defaults]) => [
+const podSpec = select(defaultsByType.get("v1 PodTemplate") ?? {}, POD_SPEC);
+const objects = [...defaultsByType].map(([type, defaults]) => [
   type,
   omit(defaults, (path) => (type === "v1 Pod" ? path.slice("spec.".length) in podSpec : path.includes(POD_SPEC))),
 ]);

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** The facts about a field that decide about its empty values. The OpenAPI documents do not have them. */
+/** The properties that determine how Go serializes an empty field. The OpenAPI documents don't include them. */
 export interface GoField {
   readonly isPointer: boolean;
   /** Such as `omitempty`. */
@@ -29,11 +29,14 @@ export function createGoLookup(gitVersion: string): (schemaName: string) => Map<
   };
 }
 
+/** Matches a struct field, and captures its Go type and its JSON tag. */
+const STRUCT_FIELD = /^\t(?:\w+ +)?(\S+) +`[^`]*?json:"([^"]*)"/gm;
+
 function listFields(source: string, type: string): [string, GoField][] {
   const body = new RegExp(`^type ${type} struct \\{\\n(.*?)^\\}`, "ms").exec(source)?.[1] ?? "";
-  return [...body.matchAll(/^\t(?:\w+ +)?(\S+) +`[^`]*?json:"([^"]*)"/gm)].flatMap(([, goType = "", tag = ""]) => {
+  return [...body.matchAll(STRUCT_FIELD)].flatMap(([, goType = "", tag = ""]) => {
     const [name = "", ...options] = tag.split(",");
-    // A struct without a name is embedded.
+    // A field without a JSON name is an embedded struct, so inline its fields.
     return name === "" ? listFields(source, goType) : [[name, { isPointer: goType.startsWith("*"), options }]];
   });
 }

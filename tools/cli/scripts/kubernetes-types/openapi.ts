@@ -66,7 +66,7 @@ function addSchema(schemas: Map<string, Schema>, name: string, schema: Schema): 
   }
 }
 
-// Schemas are compared without their kinds. DeleteOptions and WatchEvent list only the kinds of one document's group.
+// Ignore the kinds when comparing schemas, because DeleteOptions and WatchEvent list different ones in each group.
 function withoutKinds(schema: Schema): string {
   return JSON.stringify({ ...schema, "x-kubernetes-group-version-kind": undefined });
 }

@@ -9,6 +9,12 @@ export interface TypeName {
   name: string;
 }
 
+interface Declaration {
+  readonly text: string;
+  /** The types that `text` refers to. */
+  readonly uses: readonly TypeName[];
+}
+
 // TypeScript types of schemas that describe their JSON incompletely, or that need no declaration of their own.
 const inline: Readonly<Record<string, string>> = {
   "io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1": "Record<string, unknown>",
@@ -48,7 +54,7 @@ export const handWritten: Readonly<Record<string, { file: string; names: readonl
 export function typeName(schemaName: string): TypeName {
   const parts = schemaName.split(".");
   const name = parts.at(-1) ?? "";
-  // The packages of Quantity and IntOrString have no version.
+  // Put Quantity and IntOrString in `meta/v1`, because their own packages have no version.
   if (schemaName in aliases && !/\.v\d/.test(schemaName)) return { module: "meta/v1", name };
   return { module: parts.slice(-3, -1).join("/"), name };
 }
@@ -56,7 +62,8 @@ export function typeName(schemaName: string): TypeName {
 /** Creates the files for the types `roots` and all types that they use. The result is by path, without extension. */
 export function schemaFiles(schemas: ReadonlyMap<string, Schema>, roots: Iterable<string>): Map<string, string> {
   const reached = new Set<string>(roots);
-  const modules = new Map<string, Map<string, { text: string; uses: TypeName[] }>>();
+  const modules = new Map<string, Map<string, Declaration>>();
+  // `reference` adds to `reached`, so the loop also visits every type that is used.
   for (const schemaName of reached) {
     const schema = schemas.get(schemaName);
     if (schema === undefined) throw new Error(`${schemaName} is not in the OpenAPI`);
@@ -69,7 +76,7 @@ export function schemaFiles(schemas: ReadonlyMap<string, Schema>, roots: Iterabl
       uses.push(typeName(target));
       return typeName(target).name;
     };
-    const types = modules.get(module) ?? new Map<string, { text: string; uses: TypeName[] }>();
+    const types = modules.get(module) ?? new Map<string, Declaration>();
     modules.set(module, types.set(name, { text: declaration(schemaName, schema, reference), uses }));
   }
   for (const module of Object.keys(handWritten)) {
@@ -78,7 +85,7 @@ export function schemaFiles(schemas: ReadonlyMap<string, Schema>, roots: Iterabl
   return new Map([...modules].map(([module, types]) => [module, moduleText(module, types)]));
 }
 
-function moduleText(module: string, types: ReadonlyMap<string, { text: string; uses: readonly TypeName[] }>): string {
+function moduleText(module: string, types: ReadonlyMap<string, Declaration>): string {
   const imports = new Map<string, Set<string>>();
   for (const use of [...types.values()].flatMap(({ uses }) => uses)) {
     if (use.module === module) continue;
@@ -111,26 +118,26 @@ function declaration(schemaName: string, schema: Schema, reference: Reference): 
   }
   const kind = getKind(module, schema);
   const required = new Set(schema.required);
-  const properties = Object.entries(schema.properties ?? {}).toSorted(byPlace);
+  const properties = Object.entries(schema.properties ?? {}).toSorted(byManifestOrder);
   const fields = properties.map(([field, value]) => {
     const literal = kind && toLiteral(field, kind);
     if (literal !== undefined) return `  ${field}: ${literal};\n`;
-    const always = required.has(field) || alwaysSent(field, value);
+    const isPresent = required.has(field) || isAlwaysSent(field, value);
     const type = toType(value, (member) => toReference(member, reference));
     const nullable = mayBeNull(`${module} ${name}`, field, value, required.has(field));
     const suffix = nullable && type !== "unknown" ? " | null" : "";
-    return fieldText({ name: field, type: type + suffix, optional: !always, description: value.description });
+    return fieldText({ name: field, type: type + suffix, optional: !isPresent, description: value.description });
   });
   return `${doc}export interface ${name} {\n${fields.join("")}}\n`;
 }
 
 // Sorts fields as manifests usually do. In the OpenAPI documents, they are in alphabetical order.
-function byPlace([a]: readonly [string, Schema], [b]: readonly [string, Schema]): number {
+function byManifestOrder([a]: readonly [string, Schema], [b]: readonly [string, Schema]): number {
   const first = ["metadata", "kind", "apiVersion"];
   return first.indexOf(b) - first.indexOf(a);
 }
 
-// DeleteOptions has several kinds, one for each group.
+// Returns undefined for a type without one fixed kind, such as DeleteOptions, which exists in every group.
 function getKind(module: string, schema: Schema): GroupVersionKind | undefined {
   const kinds = schema["x-kubernetes-group-version-kind"] ?? [];
   return module === "meta/v1" || kinds.length > 1 ? undefined : kinds[0];
@@ -144,10 +151,11 @@ function toLiteral(field: string, { group, version, kind }: GroupVersionKind): s
 
 // Only a Go struct has the default {}, and encoding/json never omits a struct.
 // Other fields of this kind (status, a container's resources) stay optional for users who write objects.
-function alwaysSent(field: string, value: Schema): boolean {
+function isAlwaysSent(field: string, value: Schema): boolean {
   return ["metadata", "spec", "template"].includes(field) && isEmptyObject(value.default);
 }
 
+/** Returns whether Go serializes an unset field as `null`. `sent-as-null.ts` explains when it does. */
 function mayBeNull(type: string, field: string, value: Schema, required: boolean): boolean {
   const [target = ""] = (value.allOf ?? []).map(({ $ref = "" }) => $ref.split(".").at(-1));
   if (target === "Time" || target === "MicroTime") return field !== "deletionTimestamp";

@@ -6,10 +6,10 @@ import { typeName } from "./schema-files.ts";
 export const SHAPES_FILE = join(import.meta.dirname, "../../../../packages/simulator/src/review/shapes-table.ts");
 
 /** If several modules have a type of the same name, these modules keep the short name. */
-const PREFERRED = new Set(["core/v1", "meta/v1", "autoscaling/v2", "rbac/v1"]);
+const PREFERRED_MODULES = new Set(["core/v1", "meta/v1", "autoscaling/v2", "rbac/v1"]);
 
 /** Types whose JSON differs from their Go struct. */
-const SPECIAL: Readonly<Record<string, string>> = {
+const CUSTOM_JSON_TYPES: Readonly<Record<string, string>> = {
   FieldsV1: "any",
   IntOrString: "IntOrString",
   JSON: "any",
@@ -22,37 +22,33 @@ const SPECIAL: Readonly<Record<string, string>> = {
   Time: "any",
 };
 
+const PRIMITIVES: Readonly<Record<string, string>> = {
+  string: "string",
+  boolean: "boolean",
+  integer: "number",
+  number: "number",
+};
+
 /** Creates the table from which the simulator knows the fields of all stable kinds. */
 export function shapesFile({ gitVersion, schemas }: ServedApi): string {
-  const kinds = new Map(
-    [...schemas].flatMap(([schemaName, schema]) => {
-      const [type] = schema["x-kubernetes-group-version-kind"] ?? [];
-      if (type === undefined) return [];
-      const { group, version, kind } = type;
-      const hasMetadata = getTarget(schema.properties?.["metadata"] ?? {})?.endsWith(".ObjectMeta");
-      const apiVersion = group === "" ? version : `${group}/${version}`;
-      return hasMetadata && /^v\d+$/.test(version) ? [[schemaName, `${apiVersion} ${kind}`] as const] : [];
-    }),
-  );
+  const kinds = listStableKinds(schemas);
   const stable = [...schemas.keys()].map(typeName).filter(({ module }) => /\/v\d+$/.test(module));
   const getName = (schemaName: string): string => {
     const { module, name } = typeName(schemaName);
-    const isShort = PREFERRED.has(module) || stable.filter((type) => type.name === name).length === 1;
+    const isShort = PREFERRED_MODULES.has(module) || stable.filter((type) => type.name === name).length === 1;
     return kinds.get(schemaName) ?? (isShort ? name : `${module}.${name}`);
   };
   const reached = new Set(kinds.keys());
   const getType = (schema: Schema): string => {
     const target = getTarget(schema);
-    if (target === undefined)
-      return (
-        { string: "string", boolean: "boolean", integer: "number", number: "number" }[String(schema.type)] ?? "any"
-      );
-    const special = SPECIAL[typeName(target).name];
+    if (target === undefined) return PRIMITIVES[String(schema.type)] ?? "any";
+    const special = CUSTOM_JSON_TYPES[typeName(target).name];
     if (special === undefined) reached.add(target);
     return special ?? getName(target);
   };
   const getGoFields = createGoLookup(gitVersion);
   const rows = new Map<string, string>();
+  // `getType` adds to `reached`, so the loop also visits every nested type.
   for (const schemaName of reached) {
     const { properties = {}, required = [] } = schemas.get(schemaName) ?? {};
     const goFields = getGoFields(schemaName);
@@ -61,12 +57,9 @@ export function shapesFile({ gitVersion, schemas }: ServedApi): string {
       const goField = isTypeMeta ? { isPointer: false, options: ["omitempty"] } : goFields.get(field);
       if (goField === undefined) throw new Error(`the Go source of ${schemaName} has no field ${field}`);
       const values = schema.additionalProperties as Schema | undefined;
-      const prefix = schema.items ? "[]" : values ? "{}" : goField.isPointer ? "*" : "";
-      const tags = [
-        prefix + getType(schema.items ?? values ?? schema),
-        ...(required.includes(field) ? ["required"] : []),
-        ...(isAlwaysWritten(schema, goField) ? ["always"] : []),
-      ];
+      const tags = [getPrefix(schema, goField) + getType(schema.items ?? values ?? schema)];
+      if (required.includes(field)) tags.push("required");
+      if (isAlwaysWritten(schema, goField)) tags.push("always");
       return `${/^\w+$/.test(field) ? field : JSON.stringify(field)}: "${tags.join(",")}"`;
     });
     if (rows.has(getName(schemaName))) throw new Error(`two types have the name ${getName(schemaName)}`);
@@ -82,6 +75,26 @@ export function shapesFile({ gitVersion, schemas }: ServedApi): string {
 export const SHAPES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 ${types.toSorted().join("")}};
 `;
+}
+
+/** Returns the stable kinds that have object metadata, such as `apps/v1 Deployment`, by schema name. */
+function listStableKinds(schemas: ServedApi["schemas"]): Map<string, string> {
+  return new Map(
+    [...schemas].flatMap(([schemaName, schema]) => {
+      const [type] = schema["x-kubernetes-group-version-kind"] ?? [];
+      if (type === undefined) return [];
+      const { group, version, kind } = type;
+      const hasMetadata = getTarget(schema.properties?.["metadata"] ?? {})?.endsWith(".ObjectMeta");
+      const apiVersion = group === "" ? version : `${group}/${version}`;
+      return hasMetadata && /^v\d+$/.test(version) ? [[schemaName, `${apiVersion} ${kind}`] as const] : [];
+    }),
+  );
+}
+
+function getPrefix(schema: Schema, { isPointer }: GoField): string {
+  if (schema.items) return "[]";
+  if (schema.additionalProperties) return "{}";
+  return isPointer ? "*" : "";
 }
 
 function isAlwaysWritten(schema: Schema, { isPointer, options }: GoField): boolean {

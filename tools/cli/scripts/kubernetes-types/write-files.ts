@@ -4,7 +4,7 @@ import { kindsFile } from "./kinds-file.ts";
 import type { ServedApi } from "./openapi.ts";
 import { schemaFiles } from "./schema-files.ts";
 
-const MARK = "// Generated from the OpenAPI of kube-apiserver ";
+const HEADER_PREFIX = "// Generated from the OpenAPI of kube-apiserver ";
 
 // Types that are not the object of any resource, but that reviews, responses and types of CRDs use.
 const META_TYPES = ["Condition", "DeleteOptions", "LabelSelector", "ListMeta", "Status"];
@@ -13,7 +13,7 @@ const META_TYPES = ["Condition", "DeleteOptions", "LabelSelector", "ListMeta", "
 export function generatedFiles(api: ServedApi): Map<string, string> {
   const kinds = kindsFile(api);
   const roots = [...kinds.schemaNames, ...META_TYPES.map((name) => `io.k8s.apimachinery.pkg.apis.meta.v1.${name}`)];
-  const head = `${MARK}${api.gitVersion} by \`npm run generate:types\`. Do not edit.\n\n`;
+  const head = `${HEADER_PREFIX}${api.gitVersion} by \`npm run generate:types\`. Do not edit.\n\n`;
   const files = [...schemaFiles(api.schemas, roots)].map(([module, text]) => [`${module}.ts`, head + text] as const);
   return new Map([...files.toSorted(([a], [b]) => (a < b ? -1 : 1)), ["kinds.ts", head + kinds.text]]);
 }
@@ -24,7 +24,7 @@ export function readGeneratedFiles(folder: string): Map<string, string> {
   for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" }).toSorted()) {
     if (!path.endsWith(".ts")) continue;
     const text = readFileSync(join(folder, path), "utf8");
-    if (text.startsWith(MARK)) files.set(path, text);
+    if (text.startsWith(HEADER_PREFIX)) files.set(path, text);
   }
   return files;
 }

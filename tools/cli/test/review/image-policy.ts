@@ -9,11 +9,11 @@ export default definePlugin({
       for (const [index, { image, imagePullPolicy }] of (object.spec?.containers ?? []).entries()) {
         const field = `spec.containers[${index}].image`;
         if (imagePullPolicy !== "Always") continue;
-        if (image === "app") warn(`${field}: ${image} has no tag`);
-        else
-          deny("the image is pulled at each start, so it can change: set another imagePullPolicy", {
-            field,
-          });
+        if (image === "app") {
+          warn(`${field}: ${image} has no tag`);
+        } else {
+          deny("the image is pulled at each start, so it can change: set another imagePullPolicy", { field });
+        }
       }
     },
   },

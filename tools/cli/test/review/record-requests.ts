@@ -43,14 +43,14 @@ export async function recordRequests(
       return next();
     },
   });
-  // The API server calls mutating webhooks in the order of these names. The first receives the unchanged object.
+  // Use a name that sorts first, so that the API server calls this webhook before others can change the object.
   const { unregister } = await registerServer(plane, server, { name: "a-recorder" });
   const findPath = createPathLookup(plane, "default");
   return {
     async receive(object) {
       received.delete(keyOf(object));
-      const { path = "" } = (await findPath(object)) ?? {};
-      const { status, text } = await plane.request(`${path}?dryRun=All`, { body: object });
+      const { collectionPath = "" } = (await findPath(object)) ?? {};
+      const { status, text } = await plane.request(`${collectionPath}?dryRun=All`, { body: object });
       const found = received.get(keyOf(object));
       if (found === undefined) throw new Error(`${keyOf(object)}: ${status} ${text}`);
       return found;

@@ -32,11 +32,11 @@ export interface ReviewPlane {
     object: KubernetesObject,
     options: { readonly userInfo: UserInfo; readonly dryRun?: boolean },
   ): Promise<AppliedObject>;
-  /** Ends all processes and removes their folder. */
+  /** Stops all processes and removes their folder. */
   close(): Promise<void>;
 }
 
-const SERVER = "system:serviceaccount:gatewright-system:gatewright";
+const SERVER_USER = "system:serviceaccount:gatewright-system:gatewright";
 
 /** Other controllers do not run, because they would create further objects. */
 const CONTROLLERS = [
@@ -54,7 +54,7 @@ const CONTROLLERS = [
 const APPLY = { method: "PATCH", contentType: "application/apply-patch+yaml" };
 
 /** Maximum number of attempts for a request that gets a 429 response. client-go has the same limit. */
-const ATTEMPTS = 10;
+const MAX_ATTEMPTS = 10;
 
 /**
  * Starts a control plane, and a webhook server with the plugins of a configuration file. Registers the webhooks with
@@ -62,7 +62,7 @@ const ATTEMPTS = 10;
  */
 export async function openReviewPlane(config: InspectedConfigFile): Promise<ReviewPlane> {
   const plane = await startControlPlane({
-    users: { [SERVER]: ["system:masters"] },
+    users: { [SERVER_USER]: ["system:masters"] },
     controllerManagerArgs: [`--controllers=${CONTROLLERS.join(",")}`],
   });
   let server: Server | undefined;
@@ -77,7 +77,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
     await grantAccess(plane);
     server = await createServer({
       webhooks: config.options.webhooks,
-      cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor(SERVER) }),
+      cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor(SERVER_USER) }),
       leaderElection: { namespace: namespace.metadata.name },
       port: 0,
       host: "127.0.0.1",
@@ -96,7 +96,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
     throw error;
   }
   const findPath = createPathLookup(plane, "default");
-  const order = server.endpoints.map(({ path }) => path);
+  const endpointPaths = server.endpoints.map(({ path }) => path);
 
   return {
     plane,
@@ -105,9 +105,10 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
       const { username = "", groups = [] } = userInfo;
       const found = await findPath(object);
       if (found === undefined) throw new Error(`${object.apiVersion} has no ${object.kind}`);
-      const exists = found.own !== undefined && (await plane.request(found.own)).status === 200;
+      const { collectionPath, objectPath } = found;
+      const exists = objectPath !== undefined && (await plane.request(objectPath)).status === 200;
       const query = dryRun ? "dryRun=All&" : "";
-      const path = exists ? `${found.own}?${query}fieldManager=review&force=true` : `${found.path}?${query}`;
+      const path = exists ? `${objectPath}?${query}fieldManager=review&force=true` : `${collectionPath}?${query}`;
       const headers = { "impersonate-user": username, "impersonate-group": groups };
       for (let attempt = 1; ; attempt++) {
         recorded = [];
@@ -116,26 +117,32 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
           body: object,
           ...(exists && APPLY),
         });
-        if (response.status === 429 && attempt < ATTEMPTS) {
+        if (response.status === 429 && attempt < MAX_ATTEMPTS) {
           await delay(1000 * Number(response.headers["retry-after"] ?? 1));
           continue;
         }
         if (object.kind === "Namespace" && response.status === 201 && !dryRun) {
-          const account = `/api/v1/namespaces/${object.metadata?.name}/serviceaccounts/default`;
-          await waitUntil(async () => (await plane.request(account)).status === 200, {
-            what: account,
-          });
+          await waitForDefaultServiceAccount(plane, object);
         }
-        // Controllers write at the same time, as other users.
+        // Ignore the calls for controllers, which write concurrently as other users.
         const calls = recorded.filter((call) => call.request.userInfo.username === username);
-        const mutating = calls.filter(({ endpoint }) => endpoint.phase === "mutate");
-        const validating = calls.filter(({ endpoint }) => endpoint.phase === "validate");
-        // Validating webhooks run in parallel.
-        validating.sort((a, b) => order.indexOf(a.endpoint.path) - order.indexOf(b.endpoint.path));
-        return { response, calls: [...mutating, ...validating] };
+        return { response, calls: sortCalls(calls, endpointPaths) };
       }
     },
   };
+}
+
+async function waitForDefaultServiceAccount(plane: ControlPlane, namespace: KubernetesObject): Promise<void> {
+  const path = `/api/v1/namespaces/${namespace.metadata?.name}/serviceaccounts/default`;
+  await waitUntil(async () => (await plane.request(path)).status === 200, { what: path });
+}
+
+/** Puts mutating calls first, and sorts the validating ones by endpoint, because they run in parallel. */
+function sortCalls(calls: AppliedObject["calls"], endpointPaths: readonly string[]): AppliedObject["calls"] {
+  const mutating = calls.filter(({ endpoint }) => endpoint.phase === "mutate");
+  const validating = calls.filter(({ endpoint }) => endpoint.phase === "validate");
+  validating.sort((a, b) => endpointPaths.indexOf(a.endpoint.path) - endpointPaths.indexOf(b.endpoint.path));
+  return [...mutating, ...validating];
 }
 
 /** Returns a function that finds the API paths of an object, such as `/api/v1/namespaces/shop/pods/web`. */
@@ -153,11 +160,11 @@ export function createPathLookup({ request }: Pick<ControlPlane, "request">, def
     const resource = known.get(key);
     if (resource === undefined) return undefined;
     const namespace = resource.namespaced ? (metadata?.namespace ?? defaultNamespace) : undefined;
-    const within = namespace === undefined ? "" : `namespaces/${namespace}/`;
-    const path = `${root}/${within}${resource.name}`;
+    const scope = namespace === undefined ? "" : `namespaces/${namespace}/`;
+    const collectionPath = `${root}/${scope}${resource.name}`;
     // With `generateName`, an object has no path of its own yet.
-    const own = metadata?.name === undefined ? undefined : `${path}/${metadata.name}`;
-    return { path, own };
+    const objectPath = metadata?.name === undefined ? undefined : `${collectionPath}/${metadata.name}`;
+    return { collectionPath, objectPath };
   };
 }
 
@@ -169,7 +176,8 @@ async function grantAccess(plane: ControlPlane): Promise<void> {
     (group) => group !== "admissionregistration.k8s.io",
   );
   const verbs = ["get", "list", "create", "update", "patch", "delete", "bind", "escalate"];
-  const [path, metadata] = ["/apis/rbac.authorization.k8s.io/v1", { name: "review" }];
+  const path = "/apis/rbac.authorization.k8s.io/v1";
+  const metadata = { name: "review" };
   await plane.request(`${path}/clusterroles`, {
     body: { metadata, rules: [{ apiGroups, resources: ["*"], verbs }] },
   });

@@ -26,9 +26,26 @@ const claim = (spec: object) =>
 const appArmor = (name: string) => `container.apparmor.security.beta.kubernetes.io/${name}`;
 const term = { topologyKey: "zone", labelSelector: {}, matchLabelKeys: ["app", "missing"] };
 const limits = { cpu: 1, memory: "1Gi" };
-const amounts = "0 0.0001 .5 0.9765625 1 1. +1 01 +8 1.1 1.5 1.234 1.500 1.000 1000 1024 1.0000000001 123456789".split(
-  " ",
-);
+const amounts = [
+  "0",
+  "0.0001",
+  ".5",
+  "0.9765625",
+  "1",
+  "1.",
+  "+1",
+  "01",
+  "+8",
+  "1.1",
+  "1.5",
+  "1.234",
+  "1.500",
+  "1.000",
+  "1000",
+  "1024",
+  "1.0000000001",
+  "123456789",
+];
 const suffixes = ["", "n", "u", "m", "k", "G", "Ki", "Gi", "Ti", "Ei", "e0", "e2", "E3", "e-4"];
 const quantities = [
   0.0001,
@@ -37,6 +54,7 @@ const quantities = [
   129e6,
   ...amounts.flatMap((amount) => suffixes.map((suffix) => amount + suffix)),
 ];
+/** Server-managed metadata, as in a manifest that was exported from a cluster. */
 const exported = {
   uid: "1",
   creationTimestamp: "2001-01-01T00:00:00Z",

@@ -36,13 +36,10 @@ const volumes = [
   },
 ];
 
-const handlers = [
-  { httpGet: { port: 8080 } },
-  { tcpSocket: { port: 8080 } },
-  { grpc: { port: 8080 } },
-  { exec: { command: ["true"] } },
-];
-const [httpGet, tcpSocket, grpc, exec] = handlers;
+const httpGet = { httpGet: { port: 8080 } };
+const tcpSocket = { tcpSocket: { port: 8080 } };
+const grpc = { grpc: { port: 8080 } };
+const exec = { exec: { command: ["true"] } };
 
 const containers = [
   {
