@@ -27,14 +27,14 @@ const clusters: Record<string, () => ClusterConnection> = {
 };
 
 for (const [name, connect] of Object.entries(clusters)) {
-  describe(`reads from ${name}`, () => {
-    it("find an object in each version of its resource", async () => {
+  describe(`the connection of ${name}`, () => {
+    it("finds an object in every version of its resource", async () => {
       expect(await connect().get(V1, "web", inDefault)).to.include({ apiVersion: "autoscaling/v1" });
       const { items } = await connect().list(V1, { ...inDefault, labelSelector: "app=db" });
       expect(items.map(({ apiVersion, metadata }) => `${apiVersion} ${metadata.name}`)).to.eql(["autoscaling/v1 db"]);
     });
 
-    it("fail without the namespace of a namespaced object", async () => {
+    it("fails to get a namespaced object without a namespace", async () => {
       const error = await connect()
         .get(V2, "web", { plugin: "a" })
         .catch((thrown: unknown) => thrown);
@@ -44,7 +44,7 @@ for (const [name, connect] of Object.entries(clusters)) {
 }
 
 describe("createGivenCluster", () => {
-  it("returns the version that a plugin reads, if an object is given in several", async () => {
+  it("returns the requested version of an object that is given in several versions", async () => {
     const cluster = createGivenCluster("gatewright", "default", true);
     cluster.put(V1, toAutoscaler("v1", "web", { targetCPUUtilizationPercentage: 50 }));
     cluster.put(V2, toAutoscaler("v2", "web", { metrics: [] }));
@@ -52,7 +52,7 @@ describe("createGivenCluster", () => {
     expect(items.map(({ spec }) => spec)).to.eql([{ targetCPUUtilizationPercentage: 50 }]);
   });
 
-  it("does not guess an object of a version that is not given", async () => {
+  it("reports a version that is not given as missing", async () => {
     const cluster = createGivenCluster("gatewright", "default");
     cluster.put(V2, toAutoscaler("v2", "web"));
     cluster.setComplete(V2);

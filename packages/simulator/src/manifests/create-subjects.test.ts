@@ -9,7 +9,7 @@ function toRequest(object: object) {
 }
 
 describe("createSubjects", () => {
-  it("takes an empty namespace as none, as kubectl does", () => {
+  it("treats an empty namespace as unset, as kubectl does", () => {
     const metadata = { name: "a", namespace: "" };
     expect(toRequest({ apiVersion: "v1", kind: "ConfigMap", metadata })).to.include({ namespace: "shop" });
     expect(toRequest({ apiVersion: "example.com/v1", kind: "ClusterIssuer", metadata })).not.to.have.any.keys(
@@ -25,7 +25,7 @@ describe("createSubjects", () => {
     expect(subject?.request.object).to.deep.include({ data });
   });
 
-  it("knows the resource of a version with an unusual name", () => {
+  it("resolves the resource if the version has an unusual name", () => {
     const request = toRequest({ apiVersion: "example.com/v1api20200601", kind: "Widget", metadata: { name: "a" } });
     expect(request?.resource).to.eql({ group: "example.com", version: "v1api20200601", resource: "widgets" });
   });

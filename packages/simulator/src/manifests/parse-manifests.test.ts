@@ -110,7 +110,7 @@ items:
     expect(objects.map(({ placeOf }) => placeOf?.("/a")?.line)).to.deep.equal([1, 3]);
   });
 
-  it("expands many aliases, but not billions", () => {
+  it("expands many aliases, but rejects a billion laughs attack", () => {
     const items = "- { kind: A, metadata: *a }\n".repeat(200);
     const list = `kind: List\nitems:\n- { kind: A, metadata: &a { name: a } }\n${items}`;
     expect(getNames(list)).to.have.length(201);

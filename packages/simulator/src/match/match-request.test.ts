@@ -33,7 +33,7 @@ function getAnswer(fields: object, objects: readonly object[] = [], groups: stri
 const when = (expression: string) => ({ matchConditions: [{ name: "a", expression }] });
 
 describe("matchRequest", () => {
-  it("does not take the labels of a custom resource with the kind Namespace", () => {
+  it("ignores a custom resource of kind Namespace when matching namespace labels", () => {
     const objects = [
       { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop", labels: { team: "a" } } },
       { apiVersion: "servicebus.example.com/v1", kind: "Namespace", metadata: { name: "shop" } },
@@ -41,13 +41,13 @@ describe("matchRequest", () => {
     expect(getAnswer({ namespaceSelector: { matchLabels: { team: "a" } } }, objects)).to.equal("yes");
   });
 
-  it("tells a field from a variable of the same name", () => {
+  it("distinguishes a field from a CEL variable of the same name", () => {
     expect(getAnswer(when("'a' in object.spec.params"))).to.equal("yes");
     expect(getAnswer(when("object.spec.?variables.hasValue()"))).to.equal("no");
     expect(getAnswer(when("params.enabled"))).to.equal("maybe");
   });
 
-  it("knows authorizer.requestResource", () => {
+  it("supports authorizer.requestResource", () => {
     const condition = when("!authorizer.requestResource.check('breakglass').allowed()");
     expect(getAnswer(condition)).to.equal("yes");
     expect(getAnswer(condition, [], ["system:masters"])).to.equal("no");

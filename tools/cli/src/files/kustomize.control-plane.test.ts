@@ -123,7 +123,7 @@ describe("gatewright review, for a folder with a kustomization", () => {
     ]);
   });
 
-  it("reads no device that a forged annotation names as the source of an object", async () => {
+  it("doesn't read a device that a forged origin annotation points to", async () => {
     const annotations = '{ config.kubernetes.io/origin: "path: /dev/null" }';
     const text = `resources: [../k8s/base]\ncommonAnnotations: ${annotations}`;
     await write({ "forged/kustomization.yaml": text });

@@ -14,7 +14,7 @@ const WEBHOOKS = '\nwebhooks: { pods.example.com: { plugins: [{ plugin: "@gatewr
 const TLS = "tls: { files: { cert: /etc/files/tls.crt, key: /etc/files/tls.key } }\n";
 const VOLUMES = "volumes: [{ secret: files, path: /etc/files }]";
 
-describe("checks of gatewright manifests", () => {
+describe("validation in gatewright manifests", () => {
   let cwd: string;
   beforeEach(async () => {
     cwd = await mkdtemp(join(TEST, "check-"));
@@ -32,20 +32,20 @@ describe("checks of gatewright manifests", () => {
     [...err.matchAll(/^gatewright\.yaml:\d+:\d+: (\/\S+):/gm)].map(([, pointer]) => pointer);
 
   // until-release
-  it("say how to build and name an image, because none is published", async () => {
+  it("explains how to build and name an image, because none is published", async () => {
     const { code, out, err } = await run(`${TLS}deployment: { ${VOLUMES} }${WEBHOOKS}`);
     expect({ code, out }).to.deep.equal({ code: 2, out: "" });
     expect(err).to.include("docker build -t IMAGE .").and.include("--image IMAGE");
   });
   /* after-release
-  it("use the published image for plugins that are in it", async () => {
+  it("uses the published image if it contains all plugins", async () => {
     const { code, out, err } = await run(`${TLS}deployment: { ${VOLUMES} }${WEBHOOKS}`);
     expect({ code, err }).to.deep.equal({ code: 0, err: "" });
     expect(out).to.match(/^ +image: ghcr\.io\/gatewright\/gatewright:\d+\.\d+\.\d+$/m);
   });
   */
 
-  it("ask for an image if a plugin is a package of the user", async () => {
+  it("requires an image for a custom plugin package", async () => {
     const folder = join(cwd, "node_modules/my-policies");
     await mkdir(folder, { recursive: true });
     await writeFile(join(folder, "package.json"), '{ "type": "module", "exports": "./index.js" }');
@@ -57,7 +57,7 @@ describe("checks of gatewright manifests", () => {
     expect(own.err).to.include("/deployment: needs an image with your plugins");
   });
 
-  it("reject settings that cannot work in a cluster, all at once", async () => {
+  it("rejects settings that cannot work in a cluster, all at once", async () => {
     const { code, out, err } = await run(`\
 host: 127.0.0.1
 port: 0
@@ -108,7 +108,7 @@ ${WEBHOOKS}`);
     expect(getPointers(monitored)).to.deep.equal(["/deployment/serviceMonitor"]);
   });
 
-  it("reject environment variables that are set twice", async () => {
+  it("rejects environment variables that are set twice", async () => {
     const env = (...names: string[]) => `env: [${names.map((name) => `{ name: ${name}, value: "1" }`).join(", ")}]`;
     const { code, err } = await run(
       `${TLS}deployment: { image: a/b:1, ${VOLUMES}, ${env("NODE_OPTIONS", "A", "B", "A")} }${WEBHOOKS}`,
@@ -117,7 +117,7 @@ ${WEBHOOKS}`);
     expect(err).to.include("is reserved for the heap size").and.include("A is set twice");
   });
 
-  it("list the Secrets and ConfigMaps without which the Pods do not start", async () => {
+  it("lists the Secrets and ConfigMaps that the Pods need to start", async () => {
     const env = `env:
     - { name: A, value: a }
     - { name: B, valueFrom: { secretKeyRef: { name: token, key: b } } }
@@ -131,7 +131,7 @@ ${WEBHOOKS}`);
     );
   });
 
-  it("warn about settings that can be improved, but write the manifests", async () => {
+  it("warns about settings that can be improved, but writes the manifests", async () => {
     const exceptions = "exceptions: [{ namespace: a, reason: b, until: 2026-01-31 }]";
     const { code, out, err } = await run(
       `\

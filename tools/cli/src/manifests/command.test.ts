@@ -32,7 +32,7 @@ describe("gatewright manifests", () => {
     expect(err.trimEnd().split("\n")).to.have.members(files).and.include("base/kustomization.yaml");
   });
 
-  it("names the plugins that the self-test of a rollout does not reach in the comment, without a warning", async () => {
+  it("lists plugins that the rollout self-test can't reach in the header comment, without a warning", async () => {
     const plugin = "@gatewright/plugin-run-as-nonroot";
     const webhook = { namespaceSelector: { matchLabels: { team: "a" } }, plugins: [{ plugin }] };
     const config = {

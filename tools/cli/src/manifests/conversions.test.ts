@@ -27,7 +27,7 @@ describe("conversions in a YAML file", () => {
     return (await planInstallation({ cwd }, "gatewright.yaml", undefined)).installation;
   };
 
-  it("gives a server that only converts", async () => {
+  it("supports a server with conversions but no admission webhooks", async () => {
     await plan("./widgets.mjs");
     const { webhooks, conversions = [] } = await loadConfigFile(join(cwd, "gatewright.yaml"));
     const started = await createWebhooks({ webhooks, conversions });

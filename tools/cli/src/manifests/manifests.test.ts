@@ -25,13 +25,13 @@ function objectsIn(stream: string): ManifestObject[] {
   return parseAllDocuments(stream).map((document) => document.toJS() as ManifestObject);
 }
 
-describe("manifests of a server", () => {
-  it("equal snapshots/least.yaml for a minimal configuration", async () => {
+describe("the output of gatewright manifests", () => {
+  it("matches snapshots/least.yaml for a minimal configuration", async () => {
     const written = await manifestsOf("least");
     await expectSnapshot(new URL("snapshots/least.yaml", import.meta.url), written);
   });
 
-  it("contain the unchanged configuration file, and do not expose the port of the inspector", async () => {
+  it("contains the unchanged configuration file, and doesn't expose the inspector's port", async () => {
     const objects = objectsIn(await manifestsOf("everything"));
     const map = objects.find(({ kind }) => kind === "ConfigMap");
     const text = await readFile(`${CONFIGURATIONS}everything.yaml`, "utf8");
@@ -41,7 +41,7 @@ describe("manifests of a server", () => {
     expect(JSON.stringify(others)).to.include("9443").and.not.include("8499");
   });
 
-  it("have only the RBAC rules that the plugins, the certificate and the registration need", async () => {
+  it("has only the RBAC rules that the plugins, the certificate and the registration need", async () => {
     const stream = await manifestsOf("self-managed");
     expect(stream).to.include("the server registers its webhooks when all replicas are ready");
     const rules = objectsIn(stream).flatMap(({ kind, rules = [] }) =>
@@ -96,7 +96,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     return { code, out: terminal.out(), err: terminal.err() };
   }
 
-  it("have host ports, a privileged Namespace and no NetworkPolicy with hostNetwork", async () => {
+  it("has host ports, a privileged Namespace and no NetworkPolicy with hostNetwork", async () => {
     const objects = objectsIn((await withHostNetwork("metrics: { port: 9191 }")).out);
     const find = (kind: string) => objects.find((object) => object.kind === kind);
     expect(find("NetworkPolicy")).to.equal(undefined);
@@ -117,7 +117,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     ["port: 443", "", "must be above 1023 with hostNetwork"],
     ["port: 10250", "", "is used by the kubelet"],
   ] as const) {
-    it(`are rejected with hostNetwork and ${settings}${deployment}`, async () => {
+    it(`reports an error for hostNetwork with ${settings}${deployment}`, async () => {
       const { code, err } = await withHostNetwork(settings, deployment);
       expect(code).to.equal(2);
       expect(err).to.include(message);
@@ -147,7 +147,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
   }
   const CONNECTS = "connects: (config) => config.urls,";
 
-  it("allow the connections of the plugins, on any port of a Service's Pods", async () => {
+  it("allows egress to the plugins' connections, on any port of a Service's Pods", async () => {
     const inNamespace = (name: string) => ({
       namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } },
     });
@@ -171,13 +171,13 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     });
   });
 
-  it("allow the port of a proxy in the server's environment", async () => {
+  it("allows egress to the port of a proxy in the server's environment", async () => {
     const env = 'deployment: { env: [{ name: HTTPS_PROXY, value: "http://a:b@proxy.example.com:3128" }] }';
     const { egress } = await connect(CONNECTS, ["https://www.example.com"], env);
     expect(egress).to.deep.equal([{ ports: [443, 3128].map((port) => ({ port, protocol: "TCP" })) }]);
   });
 
-  it("come with a warning if a plugin has a URL that the server cannot reach", async () => {
+  it("warns if a plugin has a URL that the server cannot reach", async () => {
     const [local, remote] = ["http://localhost:3000/x", "https://scanner.security.svc"];
     expect((await connect(CONNECTS, [local])).warnings).to.match(
       /^gatewright\.yaml:8:9: .*\/config: warning: in a cluster, http:\/\/localhost:3000\/x is the server's own pod/,
@@ -187,7 +187,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     );
   });
 
-  it("come with a warning if a plugin has a file that is in no volume", async () => {
+  it("warns if a plugin has a file outside the mounted volumes", async () => {
     const getWarning = async (path: string, settings = "", key = "tokenFile") =>
       (await connect(CONNECTS, [], settings, { [key]: path })).warnings;
     const volume = "deployment: { volumes: [{ secret: scanner, path: /etc/scanner }] }";

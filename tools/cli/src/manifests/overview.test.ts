@@ -70,7 +70,7 @@ const holder = definePlugin({
 });
 export default defineConfig({ webhooks: { "pods.example.com": { plugins: [copier(), holder()] } }, deployment: {} });`;
 
-describe("the first comment of the manifests", () => {
+describe("the header comment of the manifests", () => {
   const createFolder = configFolders();
 
   async function run(files: Record<string, string>, ...args: string[]) {
@@ -87,7 +87,7 @@ describe("the first comment of the manifests", () => {
     expect(comment.split("\n")).to.have.length.below(50);
   });
 
-  it("shows selectors and match conditions, whose text cannot end the comment", async () => {
+  it("shows selectors and match conditions, without letting their text escape the comment", async () => {
     const { comment } = await run({ "gatewright.yaml": PLUGINS });
     expect(comment)
       .to.match(/validating webhook pods.example.com, failurePolicy Ignore, .*required-probes \(not enforced\)/)

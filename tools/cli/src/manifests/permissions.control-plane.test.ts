@@ -89,7 +89,7 @@ const plugins = ${JSON.stringify(plugins)}.map(({ read, writes }, index) =>
 export default defineConfig({ deployment: { name: "${name}" }, webhooks: { "a.example.com": { plugins } } });`;
 }
 
-describe("the generated RBAC objects, with a real API server", () => {
+describe("the generated RBAC configuration, with a real API server", () => {
   const folder = useConfigurations();
   let plane: ControlPlane;
   let installations = 0;
@@ -148,7 +148,7 @@ describe("the generated RBAC objects, with a real API server", () => {
     return `system:serviceaccount:${OWN}:${name}`;
   }
 
-  it("allow exactly the declared verbs, resources, namespaces and names", async () => {
+  it("allows exactly the declared verbs, resources, namespaces and names", async () => {
     const property = fc.asyncProperty(declarations, async (plugins) => {
       const user = await install(plugins);
       const mismatches = await Promise.all(

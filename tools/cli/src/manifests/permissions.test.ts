@@ -31,10 +31,10 @@ import reader from "./reader.mjs";
 export default defineConfig({ deployment: {}, webhooks: { "pods.example.com": { plugins: [reader()] } } });
 `;
 
-describe("the roles of gatewright manifests", () => {
+describe("RBAC in gatewright manifests", () => {
   const folder = useConfigurations();
 
-  it("allow only get for reads with cache: false, limited by names and namespaces", async () => {
+  it("allows only get for reads with cache: false, limited by names and namespaces", async () => {
     await folder.write("gatewright.yaml", CONFIG);
     await folder.write("plugin.mjs", PLUGIN);
     const terminal = createTestTerminal({ cwd: folder.path() });
@@ -56,7 +56,7 @@ describe("the roles of gatewright manifests", () => {
     ]);
   });
 
-  it("pin a Helm chart to the server's namespace if a plugin names it, so that its rules don't move", async () => {
+  it("pins a Helm chart to the server's namespace if a plugin names it, so that its rules don't move", async () => {
     await folder.write("reader.mjs", PLUGIN.replace("@gatewright/core", import.meta.resolve("@gatewright/core")));
     await folder.write("config.mjs", MODULE);
     const terminal = createTestTerminal({ cwd: folder.path() });

@@ -39,7 +39,7 @@ interface Workflows {
   gitlab: { review: { script: string[] } };
 }
 
-describe("workflows in docs/ci.md, for a pull request with one changed field", () => {
+describe("the CI setup in docs/ci.md, for a pull request with one changed field", () => {
   const folder = useConfigurations();
   let workflows: Workflows;
 
@@ -93,7 +93,7 @@ describe("workflows in docs/ci.md, for a pull request with one changed field", (
     return { clone, status, stdout, stderr };
   }
 
-  it("add one annotation at the line of the field, on GitHub", async () => {
+  it("adds one annotation at the line of the field, on GitHub", async () => {
     const commands = workflows.github.jobs.review.steps.flatMap(({ run }) => run ?? []);
     const { status, stdout, stderr } = await runJob("merge", commands, (clone) => ({
       GITHUB_ACTIONS: "true",
@@ -107,7 +107,7 @@ describe("workflows in docs/ci.md, for a pull request with one changed field", (
     expect(status).to.equal(1);
   });
 
-  it("report one failed test, on GitLab", async () => {
+  it("reports one failed test, on GitLab", async () => {
     const { clone, status } = await runJob("change", workflows.gitlab.review.script, (clone) => ({
       CI_MERGE_REQUEST_DIFF_BASE_SHA: git(clone, "merge-base", "HEAD", "origin/main"),
       CI_PROJECT_DIR: clone,

@@ -280,7 +280,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     expect((await review(warning, ["-", "--as", "alice"], maps)).code).to.equal(0);
   });
 
-  it("has an unknown result if a plugin asks what the user may do", async () => {
+  it("has an unknown result if a plugin checks the user's permissions", async () => {
     await folder.write(
       "asking.mjs",
       `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";

@@ -80,7 +80,7 @@ describe("gatewright review --cluster, on a real API server", () => {
     return found;
   }
 
-  it("lets plugins ask what the user may do", async () => {
+  it("lets plugins check the user's permissions", async () => {
     await folder.write(
       "asking.mjs",
       `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
@@ -131,7 +131,7 @@ Denied Pods keep running, but cannot be recreated, for example after a node drai
     expect(await versions()).to.deep.equal(before);
   });
 
-  it("names the skipped plugins of Gatewright, and needs no etcd cluster", async () => {
+  it("skips the reference plugins that have a controller, and needs no etcd cluster", async () => {
     const config = fileURLToPath(new URL("../../test/doctor/four-plugins.yaml", import.meta.url));
     const { out, err } = await scan("-c", config, "-o", "json");
     expect(out, err).to.not.equal("");

@@ -148,7 +148,7 @@ describe("scanCluster(connection, options)", () => {
     });
   });
 
-  it("returns with each denial whether the plugin or its webhook only warns", async () => {
+  it("reports the enforcement of each denial, from the plugin or its webhook", async () => {
     const enforcements = async (entry: object, policy?: Partial<WebhookOptions>) =>
       (await scan(objects, [{ plugin: needsTeam(), ...entry }], { within: "web", ...policy })).violations.map(
         ({ enforcement }) => enforcement,
@@ -352,13 +352,13 @@ describe("scanCluster(connection, options)", () => {
       expect(await listDenied(job, podOf("Job", "web", "Succeeded", "bad"))).to.deep.equal([]);
     });
 
-    it("does not take a Job with a date in its name for a CronJob", async () => {
+    it("does not mistake a Job with a date in its name for a CronJob", async () => {
       const job = { ...workload("Job", "bad"), metadata: { name: "migrate-20240131", namespace: "shop" } };
       const pod = podOf("Job", "migrate-20240131", "Running", "bad");
       expect(await listDenied(job, pod)).to.deep.equal(["Job/migrate-20240131"]);
     });
 
-    it("lists a denied sidecar of another webhook, unless the Pod can be of an old revision", async () => {
+    it("lists a denied injected sidecar only after the rollout is complete", async () => {
       const pod = podOf("ReplicaSet", "web-1", "Running", "good", "bad");
       const withUpdated = (updatedReplicas: number) =>
         workload("Deployment", "good", { observedGeneration: 1, replicas: 2, updatedReplicas });

@@ -112,7 +112,7 @@ describe("gatewright review with hooks for different versions", () => {
     return { code, out: terminal.out() + terminal.err() };
   };
 
-  it("does not pass an object in another version if the versions have different schemas", async () => {
+  it("fails if an object needs a conversion between versions with different schemas", async () => {
     const { code, out } = await review("widget.yaml", "-c", "beta.yaml", "--objects", "schemas.yaml");
     expect(out).to.include("converts the object to example.com/v1beta1");
     expect(code).not.to.equal(0);

@@ -29,12 +29,12 @@ describe("findBuiltinType(schema)", () => {
 
   const others: Record<string, Schema> = {
     "all fields but one": toleration({}),
-    "an enum of its own": toleration({ tolerationSeconds, effect: { ...text, enum: ["Allow", "Deny"] } }),
-    "an enum for any string": toleration({ tolerationSeconds, key: { ...text, enum: ["a"] } }),
+    "a different enum": toleration({ tolerationSeconds, effect: { ...text, enum: ["Allow", "Deny"] } }),
+    "an enum where the type allows any string": toleration({ tolerationSeconds, key: { ...text, enum: ["a"] } }),
     "a missing nested field": resources({
       claims: { type: "array", items: { type: "object", required: ["name"], properties: { name: text } } },
     }),
-    "a field of its own": resources({ burst: quantities }),
+    "an extra field": resources({ burst: quantities }),
     "a field of another type": resources({ limits: { type: "object", additionalProperties: { type: "boolean" } } }),
     "a field that can be null": resources({ limits: { ...quantities, nullable: true } }),
     "an optional field that the type requires": resources({ claims: claims([]) }),
@@ -48,6 +48,6 @@ describe("findBuiltinType(schema)", () => {
     "only a few of the fields": { type: "object", properties: { limits: quantities } },
   };
   for (const [name, schema] of Object.entries(others)) {
-    it(`recognizes nothing in a schema with ${name}`, () => expect(findBuiltinType(schema)).to.equal(undefined));
+    it(`returns undefined for a schema with ${name}`, () => expect(findBuiltinType(schema)).to.equal(undefined));
   }
 });

@@ -124,7 +124,7 @@ describe("gatewright types", () => {
     expect(out).to.include("interface OtherIoCronTabV1 ").and.include("interface StableExampleComCronTabV1 ");
   });
 
-  it("fails with --check if the file is missing or old, and does not write the file", async () => {
+  it("fails with --check if the file is missing or out of date, and does not write the file", async () => {
     const check = "crd.yaml --out src/kinds.ts --check";
     expect(await run(check)).to.include({
       code: 1,

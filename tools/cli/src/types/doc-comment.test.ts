@@ -23,7 +23,7 @@ describe("docComment(description, indent)", () => {
     expect(docComment("Deprecated: Use b")).to.equal("/** @deprecated Use b */\n");
   });
 
-  it("omits the link that every object has", () => {
+  it("omits the link to the API conventions", () => {
     const link = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec";
     expect(docComment(`What is wanted. More info: ${link}`)).to.equal("/** What is wanted. */\n");
   });

@@ -131,7 +131,7 @@ export const rewrittenObjects: Readonly<Record<string, KubernetesObject>> = {
     overhead: { podFixed: { cpu: 0.0001 } },
   }),
   "an exported custom resource": create("example.com/v1", "Widget", { status: { phase: "Ready" } }, exported),
-  "a custom resource without the subresource status": create("example.com/v2", "Widget", {
+  "a custom resource without a status subresource": create("example.com/v2", "Widget", {
     status: { phase: "Ready" },
   }),
   "unknown fields in a Pod": pod({ privileged: true, containers: [{ ...container, runAsUser: 0 }] }, { team: "a" }),

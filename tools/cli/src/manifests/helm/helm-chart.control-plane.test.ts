@@ -36,7 +36,7 @@ describe("Helm chart, rendered by helm", () => {
     });
   }
 
-  it("rejects another namespace than the one in a module", async () => {
+  it("rejects a release outside the namespace that a configuration module sets", async () => {
     const installation = { ...plainInstallation, configText: undefined, fixedNamespace: "shop" };
     expect(await rejection(installation, {})).to.include("install with --namespace shop");
   });
@@ -48,7 +48,7 @@ describe("Helm chart, rendered by helm", () => {
     expect(await helm("template", chart)).not.to.contain("left-over");
   });
 
-  it("has no warning of helm lint", async () => {
+  it("passes helm lint without warnings", async () => {
     const output = await helm("lint", "--strict", write(fullInstallation));
     expect(output).to.match(/1 chart\(s\) linted, 0 chart\(s\) failed/);
     expect(output).not.to.match(/WARNING|ERROR/);
@@ -127,7 +127,7 @@ describe("Helm chart, rendered by helm", () => {
     expect(byId(given)).to.deep.equal(expected);
   });
 
-  it("rejects a configuration that needs other objects", async () => {
+  it("rejects a configuration that is invalid or doesn't fit the chart", async () => {
     const { configText = "" } = plainInstallation;
     const port = await rejection(plainInstallation, { config: `${configText}port: 9443\n` });
     expect(port).to.include("port in config differs from the configuration of this chart");

@@ -14,7 +14,7 @@ const run = promisify(execFile);
 const { groups } = prometheusRuleObject(plainInstallation, { labels: {} }).spec;
 const alerts = groups.flatMap(({ rules }) => rules);
 
-describe("alerts, tested with promtool", () => {
+describe("the PrometheusRule, tested with promtool", () => {
   let folder: string;
   let promtool: string;
   before(async function () {
@@ -120,11 +120,11 @@ describe("alerts, tested with promtool", () => {
     ],
   ];
 
-  it("all have samples in this file", () => {
+  it("has a test case for every alert", () => {
     expect(rows.map(([name]) => `Gatewright${name}`)).to.deep.equal(alerts.map(({ alert }) => alert));
   });
 
-  it("fire for samples of their problem, and not for healthy samples", async () => {
+  it("fires each alert for unhealthy samples, but not for healthy ones", async () => {
     const series = (values: Record<string, string>) =>
       Object.entries(values).map(([name, text]) => ({ series: name, values: text }));
     // promtool compares the labels of an alert, so the test reads the alerts with a query.

@@ -77,7 +77,7 @@ describe("formatGithub(report)", () => {
 });
 
 describe("formatText(report, paint)", () => {
-  it("runs no command of GitHub Actions, whatever a file, an object or a message contains", () => {
+  it("prevents GitHub Actions command injection through file names, objects and messages", () => {
     const text = "a\r\n::error::b\u2028::error::c##[stop-commands]d\u001B[2J";
     const place = { file: text, line: 1, column: 1 };
     const objects = [
@@ -106,7 +106,7 @@ describe("formatSarif(report)", () => {
   const options = { strict: false, validateFormats: false, unicodeRegExp: false };
   const validate = new Ajv(options).compile(schema);
 
-  it("returns a log that is valid by the published schema, with a rule for each plugin", () => {
+  it("returns a log that conforms to the published schema, with a rule for each plugin", () => {
     const { runs, ...log } = JSON.parse(formatSarif(report));
     expect(validate({ ...log, runs }), JSON.stringify(validate.errors)).to.equal(true);
     expect(runs[0].tool.driver.rules).to.have.length(1);
@@ -175,7 +175,7 @@ describe("writeReport(terminal, outputs, report)", () => {
     expect(JSON.parse((await write(["json"])).out())).to.deep.equal(report);
   });
 
-  it("runs no command of a CI system in any format on standard output", async () => {
+  it("prevents CI command injection in every format on standard output", async () => {
     const text = "a##[stop-commands]b###\u0007[c]##vso[d]";
     const place = { file: text, line: 1, column: 1 };
     const objects = [review(text, "denied", message({ message: text, place }))];
@@ -207,7 +207,7 @@ describe("writeReport(terminal, outputs, report)", () => {
     expect(await readdir(join(folder.path(), "elsewhere"))).to.deep.equal([]);
   });
 
-  it("replaces a symbolic link instead of the file outside to which it leads", async () => {
+  it("replaces a symbolic link instead of overwriting its target", async () => {
     await folder.write("outside.txt", "old");
     await mkdir(join(folder.path(), "deploy"), { recursive: true });
     for (const target of ["outside.txt", "new.txt"]) {

@@ -54,14 +54,14 @@ describe("readRequests", () => {
     return requests.map((request) => request.reviews.map(({ id }) => id).join(" ")).toSorted();
   }
 
-  it("keeps the reviews of different Pods with one generateName apart, in each order", async () => {
+  it("separates the interleaved reviews of different Pods with the same generateName", async () => {
     for (const reviews of interleave(reviewPod("x", "app"), reviewPod("y", "other"))) {
       const order = reviews.map(({ id }) => id).join(" ");
       expect(await group(reviews), order).to.deep.equal(["x0 x1 x3 x4", "y0 y1 y3 y4"]);
     }
   });
 
-  it("finds two complete requests for two equal Pods, in each order", async () => {
+  it("groups the interleaved reviews of two identical Pods into two complete requests", async () => {
     for (const reviews of interleave(reviewPod("x", "app"), reviewPod("y", "app"))) {
       // The mutating reviews of equal Pods cannot be told apart, and need not be.
       const found = (await group(reviews)).map((ids) => ids.replace(/^.0 .1/, "0 1")).toSorted();

@@ -54,7 +54,7 @@ describe("gatewright review reviews.jsonl, with reviews of a real API server", (
     return folder.write(name, JSON.stringify({ webhooks }));
   };
 
-  it("counts each request once, also after a second call of a mutating webhook", async () => {
+  it("counts each request once, even if a mutating webhook was reinvoked", async () => {
     await folder.write("pods.mjs", PLUGIN);
     const old = await writeConfig("old.yaml", "bad");
     await writeConfig("new.yaml", "worse");

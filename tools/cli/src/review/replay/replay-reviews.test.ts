@@ -264,7 +264,7 @@ other changes: 1 request
     expect(report).to.include({ requests: 1, unknown: 1 });
   });
 
-  it("uses the recorded responses of can(), and has an unknown result for another question", async () => {
+  it("uses the recorded responses of can(), and has an unknown result for an unrecorded check", async () => {
     const write = async (verb: string) => {
       await folder.write(
         `${verb}.mjs`,
@@ -297,7 +297,7 @@ other changes: 1 request
     }
   });
 
-  it("has an unknown result if a plugin reads a value that the recorder has removed", async () => {
+  it("has an unknown result if a plugin reads a redacted value", async () => {
     const old = await writeConfig("old.yaml", { password: "open" }, "./checks.mjs");
     await writeConfig("new.yaml", { password: "close" }, "./checks.mjs");
     await record(old, [deploys("web", "test", 1)]);
