@@ -3,21 +3,27 @@ import type { ConnectionEvent } from "./model.ts";
 
 export type ConnectionStatus = "connecting" | "connected" | "lost" | "unauthorized";
 
-const TOKEN = "token";
+const TOKEN_KEY = "token";
 
-/** The server sends `alive` every 15 seconds. A forwarded port can hang without an error. */
+/** Reconnect after this long without data, because a port forward can hang silently. `alive` arrives every 15 s. */
 const SILENCE_MS = 40_000;
+const RECONNECT_DELAY_MS = 1000;
+
+/** Events are batched for this long, so that a burst of reviews causes only one render. */
+const BATCH_MS = 100;
+
+class UnauthorizedError extends Error {}
 
 /** Moves the token from the fragment of the URL to the storage of this tab. */
 export function saveToken(): void {
-  const token = new URLSearchParams(location.hash.slice(1)).get(TOKEN);
+  const token = new URLSearchParams(location.hash.slice(1)).get(TOKEN_KEY);
   if (token === null) return;
-  sessionStorage.setItem(TOKEN, token);
+  sessionStorage.setItem(TOKEN_KEY, token);
   history.replaceState(null, "", location.pathname);
 }
 
 function send(path: string, init: RequestInit = {}): Promise<Response> {
-  const authorization = `Bearer ${sessionStorage.getItem(TOKEN) ?? ""}`;
+  const authorization = `Bearer ${sessionStorage.getItem(TOKEN_KEY) ?? ""}`;
   return fetch(path, { ...init, headers: { authorization, "content-type": "application/json" } });
 }
 
@@ -56,30 +62,27 @@ async function readEvents(onEvent: (event: ConnectionEvent) => void): Promise<vo
   }
 }
 
-class UnauthorizedError extends Error {}
-
-/** Reads events until the server rejects the token. Connects again after each lost connection. */
+/** Reads events until the server rejects the token. Reconnects whenever the connection is lost. */
 export async function followEvents(
   onEvents: (events: readonly ConnectionEvent[]) => void,
   onStatus: (status: ConnectionStatus) => void,
 ): Promise<void> {
-  let waiting: ConnectionEvent[] = [];
+  let batch: ConnectionEvent[] = [];
   const flush = () => {
-    onEvents(waiting);
-    waiting = [];
+    onEvents(batch);
+    batch = [];
   };
   for (;;) {
     try {
       await readEvents((event) => {
         if (event.type === "connected") onStatus("connected");
-        // Many reviews can arrive at once: the page changes at most ten times per second.
-        if (waiting.length === 0) setTimeout(flush, 100);
-        waiting.push(event);
+        if (batch.length === 0) setTimeout(flush, BATCH_MS);
+        batch.push(event);
       });
     } catch (error) {
       if (error instanceof UnauthorizedError) return onStatus("unauthorized");
     }
     onStatus("lost");
-    await new Promise((resolve) => setTimeout(resolve, 1000));
+    await new Promise((resolve) => setTimeout(resolve, RECONNECT_DELAY_MS));
   }
 }

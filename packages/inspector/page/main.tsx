@@ -1,5 +1,6 @@
 import { render } from "preact";
 import { useEffect, useReducer, useRef, useState } from "preact/hooks";
+import type { InspectorState } from "../src/api.ts";
 import type { RecordedReview } from "../src/recorded-review.ts";
 import { type ConnectionStatus, followEvents, saveToken } from "./connection.ts";
 import { applyEvents, emptyModel } from "./model.ts";
@@ -35,16 +36,67 @@ kubectl run web --image=nginx --namespace=team-a`}
   );
 }
 
-function App() {
-  const [model, dispatch] = useReducer(applyEvents, emptyModel);
-  const [status, setStatus] = useState<ConnectionStatus>("connecting");
-  const [selected, setSelected] = useState<RecordedReview>();
-  const [view, setView] = useState<"list" | "details" | "explain">("list");
+function SelectionHint() {
+  return (
+    <div class="hint">
+      <p>Select a review to see who asked for what, and what each plugin did.</p>
+      <p>
+        <kbd>↑</kbd> <kbd>↓</kbd> select a review, <kbd>Enter</kbd> and <kbd>Esc</kbd> go to its details and back,{" "}
+        <kbd>/</kbd> searches.
+      </p>
+    </div>
+  );
+}
+
+function ExplainPage() {
+  return (
+    <>
+      <h2>Why not called?</h2>
+      <p class="introduction">Finds the rule, selector or condition that excludes an object from each webhook.</p>
+      <ExplainObject />
+    </>
+  );
+}
+
+/** Shows a banner while `gatewright dev` is loading a plugin, or after it failed to. */
+function LoadStatus({ server }: { server: InspectorState }) {
+  return (
+    <>
+      {server.loadError && (
+        <div class="load-error" role="alert">
+          <b>
+            {server.plugins.length === 0
+              ? "The plugins failed to load."
+              : "The new version failed to load. The previous plugins are still active."}
+          </b>
+          <pre>{server.loadError}</pre>
+        </div>
+      )}
+      {server.loading && (
+        <p class="loading" role="status">
+          Loading <b>{server.loading}</b>. This can take a while on a busy machine.
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Holds a status message that clears itself after five seconds. */
+function useAnnouncement() {
   const [announcement, announce] = useState("");
   useEffect(() => {
     const timer = setTimeout(() => announce(""), 5000);
     return () => clearTimeout(timer);
   }, [announcement]);
+  return { announcement, announce };
+}
+
+function App() {
+  const [model, dispatch] = useReducer(applyEvents, emptyModel);
+  const [status, setStatus] = useState<ConnectionStatus>("connecting");
+  const [selected, setSelected] = useState<RecordedReview>();
+  const [view, setView] = useState<"list" | "details" | "explain">("list");
+  const { announcement, announce } = useAnnouncement();
   const list = useRef<HTMLUListElement>(null);
   const details = useRef<HTMLElement>(null);
   useEffect(() => void followEvents(dispatch, setStatus), []);
@@ -63,6 +115,22 @@ function App() {
 
   const { server, reviews } = model;
   const isEmpty = view === "list" && reviews.size === 0 && selected === undefined;
+  const renderDetails = () => {
+    if (view === "explain") return <ExplainPage />;
+    if (selected) {
+      return (
+        <>
+          {status === "connected" && !reviews.has(selected.id) && (
+            <p class="problem">The server no longer has this review, and cannot replay it.</p>
+          )}
+          <ReviewDetails key={selected.id} review={selected} announce={announce} />
+        </>
+      );
+    }
+    if (server === undefined) return <p class="hint">{status !== "connected" && statusTexts[status]}</p>;
+    return isEmpty ? <Empty plugins={server.plugins} /> : <SelectionHint />;
+  };
+
   return (
     <div class={`app shows-${isEmpty ? "empty" : view}`}>
       <header class="top">
@@ -80,21 +148,7 @@ function App() {
           Why not called?
         </button>
       </header>
-      {server?.loadError && (
-        <div class="load-error" role="alert">
-          <b>
-            {server.plugins.length === 0
-              ? "The plugins failed to load."
-              : "The new version failed to load. The previous plugins are still active."}
-          </b>
-          <pre>{server.loadError}</pre>
-        </div>
-      )}
-      {server?.loading && (
-        <p class="loading" role="status">
-          Loading <b>{server.loading}</b>. This can take a while on a busy machine.
-        </p>
-      )}
+      {server && <LoadStatus server={server} />}
       <main>
         <ReviewList
           model={model}
@@ -118,34 +172,7 @@ function App() {
               ← Reviews
             </button>
           )}
-          {view === "explain" ? (
-            <>
-              <h2>Why not called?</h2>
-              <p class="introduction">
-                Finds the rule, selector or condition that excludes an object from each webhook.
-              </p>
-              <ExplainObject />
-            </>
-          ) : selected ? (
-            <>
-              {status === "connected" && !reviews.has(selected.id) && (
-                <p class="problem">The server no longer has this review, and cannot replay it.</p>
-              )}
-              <ReviewDetails key={selected.id} review={selected} announce={announce} />
-            </>
-          ) : server === undefined ? (
-            <p class="hint">{status !== "connected" && statusTexts[status]}</p>
-          ) : isEmpty ? (
-            <Empty plugins={server.plugins} />
-          ) : (
-            <div class="hint">
-              <p>Select a review to see who asked for what, and what each plugin did.</p>
-              <p>
-                <kbd>↑</kbd> <kbd>↓</kbd> select a review, <kbd>Enter</kbd> and <kbd>Esc</kbd> go to its details and
-                back, <kbd>/</kbd> searches.
-              </p>
-            </div>
-          )}
+          {renderDetails()}
         </section>
       </main>
       <p class="announcement" role="status">
@@ -156,7 +183,7 @@ function App() {
 }
 
 saveToken();
-// The URL of a restarted server has a new token.
+// The URL of a restarted server differs only in its token, so opening it wouldn't reload the page by itself.
 addEventListener("hashchange", () => {
   saveToken();
   location.reload();

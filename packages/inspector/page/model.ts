@@ -16,7 +16,7 @@ export interface Model {
   readonly reviews: ReadonlyMap<string, RecordedReview>;
   /** The number of reviews in each minute since 1970. Also counts reviews that are no longer recorded. */
   readonly minutes: ReadonlyMap<number, Count>;
-  /** Ids of the reviews of the previous connection, which the server sends again. */
+  /** IDs from the previous connection. The server resends these reviews, and they must not be counted twice. */
   readonly counted: ReadonlySet<string>;
 }
 
@@ -64,8 +64,7 @@ export interface Filter {
 
 export const noFilter: Filter = { result: "", plugin: "", namespace: "", text: "" };
 
-/** Returns whether a review matches all parts of the filter, except for `result`. */
-function matchesRest({ path, request, plugins, findings }: RecordedReview, filter: Filter): boolean {
+function matchesIgnoringResult({ path, request, plugins, findings }: RecordedReview, filter: Filter): boolean {
   if (filter.plugin !== "" && !plugins.some(({ name }) => name === filter.plugin)) return false;
   if (filter.namespace !== "" && request.namespace !== filter.namespace) return false;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
@@ -84,7 +83,7 @@ function matchesRest({ path, request, plugins, findings }: RecordedReview, filte
 
 /** Returns the reviews that match the filter, newest first, and the number of reviews for each result. */
 export function filterReviews(reviews: Iterable<RecordedReview>, filter: Filter) {
-  const matching = [...reviews].filter((review) => matchesRest(review, filter)).reverse();
+  const matching = [...reviews].filter((review) => matchesIgnoringResult(review, filter)).reverse();
   const counts = { allowed: 0, changed: 0, denied: 0, error: 0 };
   for (const { result } of matching) counts[result] += 1;
   const { result } = filter;
@@ -96,8 +95,8 @@ export function filterReviews(reviews: Iterable<RecordedReview>, filter: Filter)
 export function describeObject(request: RecordedReview["request"]): string {
   const { resource, subResource, namespace, object, oldObject } = request;
   const { name, generateName } = (object ?? oldObject)?.metadata ?? {};
-  const own = request.name || name || (generateName && `${generateName}…`);
-  // The namespace of a Namespace is its own name.
-  const place = [...new Set([namespace, own])].filter(Boolean).join("/");
-  return `${[resource.resource, subResource].filter(Boolean).join("/")} ${place}`;
+  const objectName = request.name || name || (generateName && `${generateName}…`);
+  // A request for a Namespace repeats its name as the namespace, so drop the duplicate.
+  const qualifiedName = [...new Set([namespace, objectName])].filter(Boolean).join("/");
+  return `${[resource.resource, subResource].filter(Boolean).join("/")} ${qualifiedName}`;
 }

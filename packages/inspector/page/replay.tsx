@@ -4,7 +4,7 @@ import type { ReplayRequest, ReplayResult, WebhookMatch } from "../src/api.ts";
 import type { RecordedReview } from "../src/recorded-review.ts";
 import { post } from "./connection.ts";
 import { RequestForm } from "./request-form.tsx";
-import { Findings, formatTime, ResultIcon, resultNames } from "@gatewright/ui";
+import { Findings, formatDuration, ResultIcon, resultNames } from "@gatewright/ui";
 import { applyPatch } from "@gatewright/ui/yaml";
 import { DiffView } from "./yaml-view.tsx";
 
@@ -14,7 +14,7 @@ function Result({ title, review }: { title: string; review: RecordedReview }) {
     <section aria-label={title}>
       <h3>
         {title} <ResultIcon result={result} /> {resultNames[result]}
-        <span class="duration">{formatTime(milliseconds)}</span>
+        <span class="duration">{formatDuration(milliseconds)}</span>
       </h3>
       <Findings findings={findings} />
       {patch.length > 0 && <DiffView before={request.object} after={applyPatch(request.object, patch)} />}
@@ -28,7 +28,7 @@ interface ReplayProps {
   onResult: (result: ReplayResult) => void;
 }
 
-/** Changes a recorded request, and reviews it again as a dry run. */
+/** Lets the user edit a recorded request and replay it as a dry run. */
 export function Replay({ review, result, onResult }: ReplayProps) {
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => results.current?.scrollIntoView({ block: "nearest" }), [result]);
@@ -70,7 +70,7 @@ const example: AdmissionRequest = {
   oldObject: null,
 };
 
-/** Says for each webhook whether the API server calls it for a request. */
+/** Lists the webhooks, and whether the API server would call each one. */
 function Matches({ matches }: { matches: readonly WebhookMatch[] }) {
   const called = matches.filter(({ isCalled }) => isCalled).length;
   return (
@@ -93,7 +93,7 @@ function Matches({ matches }: { matches: readonly WebhookMatch[] }) {
 
 const explain = (request: AdmissionRequest) => post<WebhookMatch[]>("api/explain", request);
 
-/** Explains for a recorded request why the API server calls webhooks or not. */
+/** Explains why each webhook does or doesn't match a recorded request. */
 export function ExplainReview({ request }: { request: AdmissionRequest }) {
   const [matches, setMatches] = useState<readonly WebhookMatch[]>([]);
   const [problem, setProblem] = useState("");
@@ -104,7 +104,7 @@ export function ExplainReview({ request }: { request: AdmissionRequest }) {
   return <Matches matches={matches} />;
 }
 
-/** Explains for any object why the API server calls webhooks or not. */
+/** Explains why each webhook does or doesn't match an object that the user enters. */
 export function ExplainObject() {
   const [matches, setMatches] = useState<readonly WebhookMatch[]>();
   return (

@@ -9,7 +9,7 @@ type Request = RecordedReview["request"];
 
 interface RequestFormProps {
   request: Request;
-  /** The field at which the editor begins. */
+  /** The field on which the cursor starts. */
   field?: string | undefined;
   submitLabel: string;
   /** Whether the form also asks for the operation and the resource. */
@@ -21,7 +21,7 @@ interface RequestFormProps {
 /** The name of the field with the object that a user can edit. A DELETE has only the old object. */
 const editedField = ({ object }: Request) => (object === null ? "oldObject" : "object");
 
-/** Returns the request for another object. */
+/** Replaces the object of a request, and updates the request's name and namespace to match. */
 function withObject(request: Request, object: NonNullable<Request["object"]>): Request {
   const changed = { ...request, [editedField(request)]: object };
   const { name, namespace } = object.metadata ?? {};
@@ -58,7 +58,7 @@ interface Fields {
 
 const readFields = (form: HTMLFormElement) => Object.fromEntries(new FormData(form)) as object as Fields;
 
-/** The edited requests, which come back when the user returns to the form. */
+/** Unsent edits, which are restored when the user returns to the form. */
 const drafts = new WeakMap<Request, Fields & { text: string; lineIndex: number }>();
 
 function toDraft(request: Request, field: string) {
@@ -67,27 +67,24 @@ function toDraft(request: Request, field: string) {
   return { text, lineIndex: lineOf(field), user: username, groups: groups.join(", ") };
 }
 
-/** A form that changes the user and the object of a request. */
-export function RequestForm(props: RequestFormProps) {
-  const { request, field = "", submitLabel, isNew, onSubmit, children } = props;
+/** Lazily mounts the YAML editor with the request's draft, and saves the draft when the form unmounts. */
+function useDraftEditor(request: Request, field: string) {
   const form = useRef<HTMLFormElement>(null);
-  const place = useRef<HTMLDivElement>(null);
+  const editorContainer = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
   const draft = useMemo(() => drafts.get(request) ?? toDraft(request, field), [request]);
-  const [problem, setProblem] = useState("");
-  const [isBusy, setIsBusy] = useState(false);
 
   useEffect(() => {
     const element = form.current as HTMLFormElement;
-    let isClosed = false;
+    let isUnmounted = false;
     void import("@gatewright/ui/editor").then(({ createEditor }) => {
-      if (isClosed) return;
-      const parent = place.current as HTMLElement;
+      if (isUnmounted) return;
+      const parent = editorContainer.current as HTMLElement;
       const onSubmit = () => element.requestSubmit();
       editor.current = createEditor(parent, draft.text, draft.lineIndex, onSubmit);
     });
     return () => {
-      isClosed = true;
+      isUnmounted = true;
       if (editor.current === null) return;
       const { doc, selection } = editor.current.state;
       const lineIndex = doc.lineAt(selection.main.head).number - 1;
@@ -95,6 +92,16 @@ export function RequestForm(props: RequestFormProps) {
       editor.current.destroy();
     };
   }, [request]);
+
+  return { form, editorContainer, editor, draft };
+}
+
+/** A form for editing the user and the object of a request. */
+export function RequestForm(props: RequestFormProps) {
+  const { request, field = "", submitLabel, isNew, onSubmit, children } = props;
+  const { form, editorContainer, editor, draft } = useDraftEditor(request, field);
+  const [problem, setProblem] = useState("");
+  const [isBusy, setIsBusy] = useState(false);
 
   const submit = async (event: Event) => {
     event.preventDefault();
@@ -147,7 +154,7 @@ export function RequestForm(props: RequestFormProps) {
           <input name="groups" defaultValue={draft.groups} />
         </label>
       </div>
-      <div class="editor" ref={place} />
+      <div class="editor" ref={editorContainer} />
       {problem && (
         <p class="problem" role="alert">
           {problem}

@@ -3,17 +3,17 @@ import type { RecordedPlugin, RecordedRead, RecordedReview } from "../src/record
 import type { ReplayResult } from "../src/api.ts";
 import { describeObject } from "./model.ts";
 import { ExplainReview, Replay } from "./replay.tsx";
-import { Findings, formatClock, formatTime, ResultIcon, resultNames, shorten } from "@gatewright/ui";
+import { Findings, formatClock, formatDuration, ResultIcon, resultNames, shorten } from "@gatewright/ui";
 import { toTestCases } from "./test-case.ts";
 import { applyPatch } from "@gatewright/ui/yaml";
 import { DiffView, YamlView } from "./yaml-view.tsx";
 
-/** The time of each plugin as a part of the webhook's timeout. */
-function Times({ review }: { review: RecordedReview }) {
+/** Shows each plugin's duration as a fraction of the webhook's timeout. */
+function PluginDurations({ review }: { review: RecordedReview }) {
   const { plugins, timeoutMs } = review;
   return (
     <section class="times">
-      <h3>Duration per plugin, within the timeout of {formatTime(timeoutMs)}</h3>
+      <h3>Duration per plugin, within the timeout of {formatDuration(timeoutMs)}</h3>
       <dl>
         {plugins.map(({ name, milliseconds }) => (
           <>
@@ -22,7 +22,7 @@ function Times({ review }: { review: RecordedReview }) {
               <span class="bar">
                 <span style={{ width: `${Math.min(100, (milliseconds / timeoutMs) * 100)}%` }} />
               </span>
-              {formatTime(milliseconds)}
+              {formatDuration(milliseconds)}
             </dd>
           </>
         ))}
@@ -56,7 +56,7 @@ function Changes({ review }: { review: RecordedReview }) {
   );
 }
 
-/** A call that has read from the cluster. The result can be large, and is rendered when it opens. */
+/** Shows a cluster read. The result can be large, so it's rendered only when expanded. */
 function Read({ method, args, result }: RecordedRead) {
   const [isOpen, setIsOpen] = useState(false);
   return (
@@ -139,6 +139,56 @@ const tabNames = {
 
 type Tab = keyof typeof tabNames;
 
+function TabList({ selected, onSelect }: { selected: Tab; onSelect: (tab: Tab) => void }) {
+  const list = useRef<HTMLDivElement>(null);
+  const tabs = Object.keys(tabNames) as Tab[];
+  const onKeyDown = (event: KeyboardEvent) => {
+    const step = { ArrowRight: 1, ArrowLeft: tabs.length - 1 }[event.key];
+    if (step === undefined) return;
+    const next = tabs[(tabs.indexOf(selected) + step) % tabs.length] as Tab;
+    onSelect(next);
+    list.current?.querySelector<HTMLElement>(`#tab-${next}`)?.focus();
+  };
+  return (
+    <div ref={list} class="tabs" role="tablist" aria-label="Review" onKeyDown={onKeyDown}>
+      {tabs.map((tab) => (
+        <button
+          type="button"
+          role="tab"
+          id={`tab-${tab}`}
+          aria-selected={tab === selected}
+          aria-controls="panel"
+          tabIndex={tab === selected ? 0 : -1}
+          onClick={() => onSelect(tab)}
+        >
+          {tabNames[tab]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Summary({ review }: { review: RecordedReview }) {
+  const { request, result } = review;
+  return (
+    <dl class="facts">
+      <dt>Result</dt>
+      <dd>
+        {resultNames[result]} in {formatDuration(review.milliseconds)}
+        {request.dryRun && ", dry run"}
+      </dd>
+      <dt>User</dt>
+      <dd>
+        {request.userInfo.username} <small>{request.userInfo.groups?.join(", ")}</small>
+      </dd>
+      <dt>Webhook</dt>
+      <dd>
+        <code>{review.path}</code> at {formatClock(review.time)}
+      </dd>
+    </dl>
+  );
+}
+
 interface ReviewDetailsProps {
   review: RecordedReview;
   announce: (text: string) => void;
@@ -155,19 +205,10 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
     () => ({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request }),
     [request],
   );
-  const tabs = useRef<HTMLDivElement>(null);
   useEffect(() => setTarget(undefined), [review]);
 
-  const onTabKey = (event: KeyboardEvent) => {
-    const names = Object.keys(tabNames) as Tab[];
-    const step = { ArrowRight: 1, ArrowLeft: names.length - 1 }[event.key];
-    if (step === undefined) return;
-    const next = names[(names.indexOf(tab) + step) % names.length] as Tab;
-    setTab(next);
-    tabs.current?.querySelector<HTMLElement>(`#tab-${next}`)?.focus();
-  };
   const isEdited = tab === "replay" && replayed !== undefined;
-  // The replay was a dry run, but the test need not be one.
+  // Every replay is a dry run, so restore the original request's `dryRun` for the test case.
   const copied = isEdited
     ? { ...replayed.after, request: { ...replayed.after.request, dryRun: request.dryRun ?? false } }
     : review;
@@ -194,21 +235,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
             Copy as file
           </button>
         </div>
-        <dl class="facts">
-          <dt>Result</dt>
-          <dd>
-            {resultNames[result]} in {formatTime(review.milliseconds)}
-            {request.dryRun && ", dry run"}
-          </dd>
-          <dt>User</dt>
-          <dd>
-            {request.userInfo.username} <small>{request.userInfo.groups?.join(", ")}</small>
-          </dd>
-          <dt>Webhook</dt>
-          <dd>
-            <code>{review.path}</code> at {formatClock(review.time)}
-          </dd>
-        </dl>
+        <Summary review={review} />
       </header>
       <Findings
         findings={findings}
@@ -223,22 +250,8 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
           result.
         </p>
       )}
-      <Times review={review} />
-      <div ref={tabs} class="tabs" role="tablist" aria-label="Review" onKeyDown={onTabKey}>
-        {(Object.entries(tabNames) as [Tab, string][]).map(([id, name]) => (
-          <button
-            type="button"
-            role="tab"
-            id={`tab-${id}`}
-            aria-selected={tab === id}
-            aria-controls="panel"
-            tabIndex={tab === id ? 0 : -1}
-            onClick={() => setTab(id)}
-          >
-            {name}
-          </button>
-        ))}
-      </div>
+      <PluginDurations review={review} />
+      <TabList selected={tab} onSelect={setTab} />
       <div id="panel" role="tabpanel" aria-labelledby={`tab-${tab}`}>
         {tab === "object" && <YamlView value={object} findings={findings} target={target} />}
         {tab === "changes" && <Changes review={review} />}

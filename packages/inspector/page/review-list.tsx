@@ -1,11 +1,13 @@
 import type { Ref } from "preact";
 import { memo } from "preact/compat";
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import type { RecordedReview } from "../src/recorded-review.ts";
-import { type Count, describeObject, type Filter, filterReviews, type Model, noFilter } from "./model.ts";
-import { formatClock, formatTime, ResultIcon, resultNames } from "@gatewright/ui";
+import { ActivityChart } from "./activity-chart.tsx";
+import { describeObject, type Filter, filterReviews, type Model, noFilter } from "./model.ts";
+import { ResultFilter, SearchFilters } from "./review-filters.tsx";
+import { formatClock, formatDuration, ResultIcon } from "@gatewright/ui";
 
-/** Not rendered again when other reviews arrive. */
+/** Memoized, so that a new review doesn't re-render the existing rows. */
 const Row = memo(function Row(props: { review: RecordedReview; isSelected: boolean }) {
   const { review, isSelected } = props;
   const { request, findings } = review;
@@ -21,65 +23,11 @@ const Row = memo(function Row(props: { review: RecordedReview; isSelected: boole
       <span class="call" title={review.path}>
         {phase} <span>{webhook}</span> by {request.userInfo.username}
       </span>
-      <span class="duration">{formatTime(review.milliseconds)}</span>
+      <span class="duration">{formatDuration(review.milliseconds)}</span>
       {finding && <span class="why">{`${finding.plugin}: ${finding.message.slice(0, 200)}`}</span>}
     </li>
   );
 });
-
-const MINUTES = 30;
-
-const sumOf = (counts: Iterable<Count>): Count =>
-  [...counts].reduce(
-    (sum, { reviews, denials }) => ({
-      reviews: sum.reviews + reviews,
-      denials: sum.denials + denials,
-    }),
-    { reviews: 0, denials: 0 },
-  );
-
-const describe = ({ reviews, denials }: Count) =>
-  `${reviews} ${reviews === 1 ? "review" : "reviews"}, ${denials} denied`;
-
-/** Reviews and denials in each of the last 30 minutes. */
-function Chart({ minutes }: { minutes: Model["minutes"] }) {
-  // Screen readers say new numbers at most every ten seconds.
-  const [spoken, setSpoken] = useState("");
-  const total = useRef("");
-  total.current = describe(sumOf(minutes.values()));
-  const [, setNow] = useState(0);
-  useEffect(() => {
-    const timer = setInterval(() => {
-      setSpoken(total.current);
-      setNow(Date.now());
-    }, 10_000);
-    return () => clearInterval(timer);
-  }, []);
-  const current = Math.floor(Date.now() / 60_000);
-  const bars = Array.from({ length: MINUTES }, (_, index) => {
-    return minutes.get(current - MINUTES + 1 + index) ?? { reviews: 0, denials: 0 };
-  });
-  const highest = Math.max(4, ...bars.map(({ reviews }) => reviews));
-  return (
-    <figure class="chart">
-      <svg viewBox={`0 0 ${MINUTES * 4} 24`} preserveAspectRatio="none" aria-hidden="true">
-        {bars.flatMap(({ reviews, denials }, index) =>
-          [reviews, denials].map((count, kind) => {
-            const height = count === 0 ? 0 : Math.max(1, (count / highest) * 24);
-            const name = kind === 0 ? "all" : "denied";
-            return <rect class={name} x={index * 4} y={24 - height} width="3" height={height} />;
-          }),
-        )}
-      </svg>
-      <figcaption>
-        {describe(sumOf(bars))} in {MINUTES} minutes
-      </figcaption>
-      <p class="hidden" role="status">
-        {spoken}
-      </p>
-    </figure>
-  );
-}
 
 interface ReviewListProps {
   model: Model;
@@ -95,25 +43,13 @@ export function ReviewList(props: ReviewListProps) {
   const { model, selectedId, onSelect, onOpen, listRef } = props;
   const [filter, setFilter] = useState<Filter>(noFilter);
   const [paused, setPaused] = useState<Model["reviews"]>();
-  const search = useRef<HTMLInputElement>(null);
   const reviews = paused ?? model.reviews;
   const { shown, counts, total } = useMemo(() => filterReviews(reviews.values(), filter), [reviews, filter]);
   const namespaces = useMemo(() => {
     const names = [...reviews.values()].map(({ request }) => request.namespace ?? "");
     return [...new Set(names)].filter(Boolean).sort();
   }, [reviews]);
-  const waiting = paused && [...model.reviews.keys()].filter((id) => !paused.has(id)).length;
-
-  useEffect(() => {
-    const focusSearch = (event: KeyboardEvent) => {
-      const target = event.composedPath()[0] as Element;
-      if (event.key !== "/" || target.matches("input:not([type=radio]), [contenteditable]")) return;
-      event.preventDefault();
-      search.current?.focus();
-    };
-    addEventListener("keydown", focusSearch);
-    return () => removeEventListener("keydown", focusSearch);
-  }, []);
+  const newWhilePaused = paused && [...model.reviews.keys()].filter((id) => !paused.has(id)).length;
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === "Enter" && selectedId !== undefined) return onOpen(true);
@@ -126,9 +62,9 @@ export function ReviewList(props: ReviewListProps) {
       Home: 0,
       End: shown.length - 1,
     }[event.key];
-    const review = next === undefined ? undefined : shown[next];
     if (next === undefined) return;
     event.preventDefault();
+    const review = shown[next];
     if (review === undefined) return;
     onSelect(review);
     document.getElementById(`review-${review.id}`)?.scrollIntoView({ block: "nearest" });
@@ -140,65 +76,27 @@ export function ReviewList(props: ReviewListProps) {
     onSelect(review);
     onOpen(false);
   };
-  const change = (change: Partial<Filter>) => setFilter({ ...filter, ...change });
-  const choices = [["", "All", total] as const].concat(
-    (Object.keys(resultNames) as (keyof typeof resultNames)[]).map(
-      (result) => [result, resultNames[result], counts[result]] as never,
-    ),
-  );
+  const updateFilter = (change: Partial<Filter>) => setFilter({ ...filter, ...change });
 
   return (
     <section class="list" aria-label="Reviews">
       <div class="toolbar">
-        <Chart minutes={model.minutes} />
+        <ActivityChart minutes={model.minutes} />
         <button
           type="button"
           aria-pressed={paused !== undefined}
           onClick={() => setPaused(paused ? undefined : model.reviews)}
         >
-          {paused ? `Continue (${waiting} new)` : "Pause"}
+          {paused ? `Continue (${newWhilePaused} new)` : "Pause"}
         </button>
       </div>
-      <fieldset class="results">
-        <legend class="hidden">Result</legend>
-        {choices.map(([result, name, count]) => (
-          <label key={result}>
-            <input type="radio" name="result" checked={filter.result === result} onChange={() => change({ result })} />
-            {name} <span>{count}</span>
-          </label>
-        ))}
-      </fieldset>
-      <div class="filters">
-        <input
-          ref={search}
-          type="search"
-          placeholder="Search  /"
-          aria-label="Search"
-          aria-keyshortcuts="/"
-          value={filter.text}
-          onInput={(event) => change({ text: event.currentTarget.value })}
-        />
-        <select
-          aria-label="Plugin"
-          value={filter.plugin}
-          onChange={(event) => change({ plugin: event.currentTarget.value })}
-        >
-          <option value="">Plugin</option>
-          {model.server?.plugins.map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
-        <select
-          aria-label="Namespace"
-          value={filter.namespace}
-          onChange={(event) => change({ namespace: event.currentTarget.value })}
-        >
-          <option value="">Namespace</option>
-          {namespaces.map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
-      </div>
+      <ResultFilter filter={filter} onChange={updateFilter} counts={counts} total={total} />
+      <SearchFilters
+        filter={filter}
+        onChange={updateFilter}
+        plugins={model.server?.plugins ?? []}
+        namespaces={namespaces}
+      />
       <ul
         ref={listRef}
         role="listbox"

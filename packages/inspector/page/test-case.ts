@@ -10,33 +10,39 @@ const kindOfResource: Readonly<Record<string, string>> = {
   nodes: "Node",
 };
 
-/** Returns TypeScript code of a call that creates the request, such as `creates({ … }, { … })`. */
+/** Returns the options that a request builder needs for whatever it can't infer from the object. */
+function toBuilderOptions(request: Request): Record<string, unknown> {
+  const { operation, resource, subResource, name, namespace, userInfo, dryRun } = request;
+  const { uid: _uid, ...user } = userInfo;
+  const hasRegularPlural = resource.resource === `${request.kind.kind.toLowerCase()}s`;
+  const options: Record<string, unknown> = { user };
+  if (subResource) options["subResource"] = subResource;
+  if ((subResource || !hasRegularPlural) && operation !== "CONNECT") {
+    options["resource"] = [resource.group, resource.version, resource.resource].filter(Boolean).join("/");
+  }
+  if (!namespace) options["namespace"] = "";
+  if (operation === "DELETE" && !name) options["name"] = "";
+  if (dryRun) options["dryRun"] = dryRun;
+  return options;
+}
+
+function withoutTypeMeta(object: unknown): object {
+  const { kind: _kind, apiVersion: _apiVersion, ...rest } = (object ?? {}) as Record<string, unknown>;
+  return rest;
+}
+
+/** Returns the source code of a call that builds the request, such as `creates({ … }, { … })`. */
 function toBuilderCall(request: Request): string {
-  const { operation, resource, subResource, name, namespace, userInfo, dryRun, options } = request;
-  const { group, version } = resource;
-  const { uid: _, ...user } = userInfo;
+  const { operation, resource, name, namespace } = request;
   const object = request.object ?? request.oldObject;
-  const isUsual = resource.resource === `${request.kind.kind.toLowerCase()}s`;
-  const facts = {
-    user,
-    ...(subResource && { subResource }),
-    ...((subResource || !isUsual) &&
-      operation !== "CONNECT" && {
-        resource: [group, version, resource.resource].filter(Boolean).join("/"),
-      }),
-    ...(!namespace && { namespace: "" }),
-    ...(operation === "DELETE" && !name && { name: "" }),
-    ...(dryRun && { dryRun }),
-  };
+  const common = toBuilderOptions(request);
   const call = (builder: string, ...args: unknown[]) => `${builder}(${args.map((arg) => toCode(arg)).join(", ")})`;
-  if (operation === "CREATE") return call("creates", object, facts);
-  if (operation === "UPDATE") return call("updates", request.oldObject, object, facts);
-  const { kind: _kind, apiVersion: _version, ...rest } = (options ?? {}) as Record<string, unknown>;
-  if (operation === "DELETE") return call("deletes", object, { ...facts, options: rest });
-  const { kind: _k, apiVersion: _v, ...connectOptions } = object ?? {};
+  if (operation === "CREATE") return call("creates", object, common);
+  if (operation === "UPDATE") return call("updates", request.oldObject, object, common);
+  if (operation === "DELETE") return call("deletes", object, { ...common, options: withoutTypeMeta(request.options) });
   const metadata = { name, ...(namespace && { namespace }) };
   const target = { apiVersion: "v1", kind: kindOfResource[resource.resource], metadata };
-  return call("connects", target, { ...facts, options: connectOptions });
+  return call("connects", target, { ...common, options: withoutTypeMeta(object) });
 }
 
 /** Returns a JSON value as TypeScript code, without needless quotes. */
@@ -46,7 +52,7 @@ function toCode(value: unknown): string {
 
 /** Returns the text that the plugin passed to `deny` or `warn`, or the message of its error. */
 function getPlainMessage({ kind, message, field, enforcement }: RecordedFinding): string {
-  // The recorded message has the error's code and its place in the source.
+  // Strip the error code and the source location that the recorder added.
   if (kind === "error") return message.replace(/^GW_\w+: | \([^()]+:\d+\)$/g, "");
   if (enforcement === undefined) return message;
   const text = message.replace(/^(?:would (?:deny|warn)|will deny the Pods): /, "");
@@ -70,21 +76,23 @@ function toPluginCase(
   findings: readonly RecordedFinding[],
   { name, config, isPodTemplate, patch, reads }: RecordedPlugin,
 ): string {
-  const own = findings.filter(({ plugin }) => plugin === name);
-  const { list, expected } = toExpectation(own, patch);
-  const warnings = own.filter(({ kind }) => kind === "warning").map(getPlainMessage);
+  const pluginFindings = findings.filter(({ plugin }) => plugin === name);
+  const { list, expected } = toExpectation(pluginFindings, patch);
+  const warnings = pluginFindings.filter(({ kind }) => kind === "warning").map(getPlainMessage);
   const recordedReads = [...new Map(reads.map((read) => [JSON.stringify([read.method, read.args]), read])).values()];
   const values = {
-    ...(config !== undefined && { config }),
-    ...(isPodTemplate && { podTemplates: "deny" }),
+    config,
+    podTemplates: isPodTemplate ? "deny" : undefined,
     ...expected,
-    ...(warnings.length > 0 && { warnings }),
-    ...(recordedReads.length > 0 && { recordedReads }),
+    warnings: warnings.length > 0 ? warnings : undefined,
+    recordedReads: recordedReads.length > 0 ? recordedReads : undefined,
   };
   const fields = [
     `name: ${JSON.stringify(`${request.operation} ${describeObject(request)}`)}`,
     `request: ${toBuilderCall(request)}`,
-    ...Object.entries(values).map(([key, value]) => `${key}: ${toCode(value)}`),
+    ...Object.entries(values)
+      .filter(([, value]) => value !== undefined)
+      .map(([key, value]) => `${key}: ${toCode(value)}`),
   ];
   const body = fields.map((field) => `  ${field.replaceAll("\n", "\n  ")},\n`).join("");
   return `// For the list "${list}" in the test of the plugin ${name}\n{\n${body}},\n`;
@@ -95,7 +103,7 @@ function toPluginCase(
  * such a plugin, returns a case for the first one.
  */
 export function toTestCases({ request, findings, plugins }: RecordedReview): string {
-  // A plugin can review both a workload and its Pod template.
+  // A plugin can review both a workload and its Pod template, so merge its calls into one.
   const byName = new Map<string, RecordedPlugin>();
   for (const plugin of plugins) {
     const { reads = [], ...earlier } = byName.get(plugin.name) ?? {};
@@ -105,14 +113,14 @@ export function toTestCases({ request, findings, plugins }: RecordedReview): str
   const decisive = all.filter(
     ({ name, patch }) => patch !== undefined || findings.some(({ plugin }) => plugin === name),
   );
-  // The first plugins for a Pod template are mutators.
-  const other = all.find(({ isPodTemplate }) => !isPodTemplate) ?? all.at(-1);
-  const selected = decisive.length > 0 || other === undefined ? decisive : [other];
+  // If all plugins reviewed a Pod template, take the last one, because the first ones are mutators.
+  const fallback = all.find(({ isPodTemplate }) => !isPodTemplate) ?? all.at(-1);
+  const selected = decisive.length > 0 || fallback === undefined ? decisive : [fallback];
   let { object } = request;
   const cases = selected.map((plugin) => {
     const text = toPluginCase({ ...request, object }, findings, plugin);
     const isChange = ({ plugin: by, kind }: RecordedFinding) => by === plugin.name && kind === "change";
-    // Only plugins that are not enforced have this finding.
+    // Pass the mutated object on to the next plugin, unless a `change` finding marks the patch as unenforced.
     if (!findings.some(isChange)) {
       object = applyPatch(object, plugin.patch ?? []) as Request["object"];
     }

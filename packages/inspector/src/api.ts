@@ -21,16 +21,16 @@ export type InspectorEvent =
 
 /** The state of the server that the page shows. @internal */
 export interface InspectorState {
-  /** Changes with each start of the server. The page then removes the old reviews. */
+  /** Changes when the server restarts, which tells the page to discard its reviews. */
   readonly startedAt: string;
   readonly plugins: readonly string[];
-  /** Why the last saved file is not active, with file and line. Only with `gatewright dev`. */
+  /** Why the last hot reload failed, with the file and line. Only set by `gatewright dev`. */
   readonly loadError?: string;
-  /** The plugin that is loading, if this takes long. Only with `gatewright dev`. */
+  /** The plugin that is taking a long time to load. Only set by `gatewright dev`. */
   readonly loading?: string;
 }
 
-/** A recorded request that was changed, for another review. */
+/** An edited copy of a recorded request, to be reviewed again. */
 export interface ReplayRequest {
   /** `id` of the recorded review. */
   readonly id: string;

@@ -3,22 +3,31 @@ import type { RecordedChange } from "./recorded-review.ts";
 
 const REMOVED = "(removed)";
 
-/** Stands for `REMOVED` until all secrets of a text are replaced. */
+/** Stands in for `REMOVED` during replacement. It's shorter than any secret, so one like "remov" can't match it. */
 const MARK = "\uE000";
+
+const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
 /** Fields whose text is a secret in objects of any kind, such as `spec.password` of a custom resource. */
 const SECRET_FIELD =
   /^(?:.*passw(?:or)?d|(?:.*[-_])?pass|passphrase|.*token|credentials?|.*(?:api|access|private|secret)[-_]?key|.*client[-_]?secret|authorization)$/i;
 
-/**
- * Secrets that can be anywhere in a text: JSON Web Tokens, private keys, and passwords in URLs and in options such as
- * `--password=x` and `--password x`. The first lookahead finds the two dots of a token, so that the time grows only
- * linearly with the text.
- */
-const SECRET_TEXT =
-  /(?<![\w-])(?=[\w-]+\.[\w-]+\.)(?<before>[\w-]*?)\beyJ[\w-]+\.[\w-]+\.[\w-]*|-----BEGIN [A-Z ]*PRIVATE KEY-----[^]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)|(?<=:\/\/[^\s:/@]*:)[^\s@/]+(?=@)|(?<=:\/\/)[^\s:/@]{16,}(?=@)|(?<option>(?:passw(?:or)?d|pass|token|secret|(?:api|access|private|secret)[-_]?key)(?:=|(?<=(?<![\w-])--?[\w-]{1,60})\s+(?!-))|authorization:\s*\w+\s+)(?:"[^"]*"|'[^']*'|[^\s"',;&]+)/gi;
+/** Secrets that can appear anywhere in a string. The groups `before` and `option` capture text that is kept. */
+const SECRET_PATTERNS = [
+  // A JSON Web Token. The lookahead finds its two dots first, which keeps the matching time linear.
+  /(?<![\w-])(?=[\w-]+\.[\w-]+\.)(?<before>[\w-]*?)\beyJ[\w-]+\.[\w-]+\.[\w-]*/,
+  // A PEM private key, even a truncated one.
+  /-----BEGIN [A-Z ]*PRIVATE KEY-----[^]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/,
+  // A password in a URL.
+  /(?<=:\/\/[^\s:/@]*:)[^\s@/]+(?=@)/,
+  // A token in place of the user name in a URL.
+  /(?<=:\/\/)[^\s:/@]{16,}(?=@)/,
+  // The value in `--password=x`, `--password x` or `Authorization: Bearer x`.
+  /(?<option>(?:passw(?:or)?d|pass|token|secret|(?:api|access|private|secret)[-_]?key)(?:=|(?<=(?<![\w-])--?[\w-]{1,60})\s+(?!-))|authorization:\s*\w+\s+)(?:"[^"]*"|'[^']*'|[^\s"',;&]+)/,
+];
+const SECRET_TEXT = new RegExp(SECRET_PATTERNS.map(({ source }) => source).join("|"), "gi");
 
-/** Removed secrets with fewer characters are not looked for in other texts, which would then be unreadable. */
+/** Shorter secrets aren't searched for in other strings, because chance matches would make those unreadable. */
 const MIN_LENGTH = 5;
 
 /**
@@ -30,11 +39,11 @@ const MAX_SEARCHES = 100_000;
 /** Maximum number of different secrets. Each text is searched for all of them. */
 const MAX_SECRETS = 5_000;
 
-/** Fields that everybody may read. Environment variables often repeat them, and are then no secrets. */
+/** Fields that aren't sensitive. Their values stay visible even if an environment variable repeats them. */
 const PUBLIC_FIELD = /^(?:apiVersion|kind|name|namespace|generateName|image|serviceAccountName|uid|username)$/;
 
-/** Maximum number of levels. An object that a plugin logs can contain itself. */
-const MAX_LEVELS = 100;
+/** Maximum nesting depth, which stops the recursion if a plugin logs a circular object. */
+const MAX_DEPTH = 100;
 
 /** Removes the secrets of one review. @internal */
 export interface Redactor {
@@ -50,81 +59,97 @@ export interface Redactor {
   redact<T>(value: T, isSecretObject?: boolean, at?: readonly string[]): T;
 }
 
-/** Creates a `Redactor`, which removes secrets from objects and texts. */
+/** Creates the `Redactor` for one review. Its methods can be destructured. */
 export function createRedactor(): Redactor {
-  const secrets = new Set<string>();
-  /** Texts that are no secrets. */
-  const known = new Set<string>();
-  const remove = (value: unknown): string => {
-    if (typeof value === "boolean") return REMOVED;
-    const text = String(value);
-    if (secrets.size > MAX_SECRETS) throw new RangeError("the review is too complex to record");
-    // The data of a Secret is in Base64, and a message can have the decoded text.
+  const visitor = new RedactingVisitor();
+  return {
+    collect: (value, isSecretObject = false) => visitor.collect(value, isSecretObject),
+    redact: <T>(value: T, isSecretObject = false, at: readonly string[] = []) =>
+      visitor.visit(value, isSecretObject, at) as T,
+  };
+}
+
+const tooComplex = () => new RangeError("the review is too complex to record");
+
+/** Copies values without their secrets, and remembers each secret so that it's also removed wherever it recurs. */
+class RedactingVisitor {
+  readonly #secrets = new Set<string>();
+  readonly #publicValues = new Set<string>();
+  #searches = 0;
+  #isCollecting = false;
+
+  collect(value: unknown, isSecretObject: boolean): void {
+    this.#isCollecting = true;
+    this.visit(value, isSecretObject, []);
+    this.#isCollecting = false;
+    for (const text of this.#publicValues) this.#secrets.delete(text);
+  }
+
+  visit(value: unknown, isSecretObject: boolean, keys: readonly string[]): unknown {
+    if (value === null || value === undefined) return value;
+    if (keys.length > MAX_DEPTH) throw tooComplex();
+    if (typeof value !== "object") return this.#visitPrimitive(value, isSecretObject, keys);
+    if (Array.isArray(value)) return this.#visitArray(value, isSecretObject, keys);
+    if (value instanceof Error) return this.#redactText(String(value));
+    return this.#visitObject(value, isSecretObject, keys);
+  }
+
+  #visitPrimitive(value: unknown, isSecretObject: boolean, keys: readonly string[]): unknown {
+    if (isSecret(value, isSecretObject, keys)) {
+      if (typeof value !== "boolean") this.#rememberSecret(String(value));
+      return REMOVED;
+    }
+    if (typeof value !== "string") return value;
+    if (!isPublic(keys) || value.search(SECRET_TEXT) !== -1) return this.#redactText(value);
+    this.#publicValues.add(value);
+    return value;
+  }
+
+  #visitArray(items: readonly unknown[], isSecretObject: boolean, keys: readonly string[]): unknown[] {
+    return items.map((item, index) => {
+      // Treat the argument after a secret flag, as in ["--token", "x"], like a `password` field.
+      const isSecretArgument = isSecretFlag(items[index - 1]) && typeof item === "string" && !item.startsWith("-");
+      const path = isSecretArgument ? [...keys, "password"] : keys;
+      return this.visit(item, isSecretObject, [...path, String(index)]);
+    });
+  }
+
+  #visitObject(object: object, isSecretObject: boolean, keys: readonly string[]): object {
+    const { kind, name } = object as { kind?: unknown; name?: unknown };
+    const isInSecret = isSecretObject || kind === "Secret";
+    // Restart the path at an embedded object, such as a List item, unless `kind` is just a key in a Secret's data.
+    const path = typeof kind === "string" && !isSecretData(isSecretObject, keys) ? [] : keys;
+    // Treat the value of a pair such as { name: "Authorization", value: … } like a `password` field.
+    const hasSecretValue = typeof name === "string" && SECRET_FIELD.test(name);
+    const entries: [string, unknown][] = [];
+    for (const [key, member] of Object.entries(object)) {
+      if (key === "managedFields" || key === LAST_APPLIED) continue;
+      const field = hasSecretValue && key === "value" ? "password" : key;
+      entries.push([this.#redactText(key), this.visit(member, isInSecret, [...path, field])]);
+    }
+    return Object.fromEntries(entries);
+  }
+
+  /** Also remembers the Base64-decoded and JSON-escaped forms, in which messages and annotations can repeat it. */
+  #rememberSecret(text: string): void {
+    if (this.#secrets.size > MAX_SECRETS) throw tooComplex();
+    if (text === REMOVED) return;
     for (const plain of [text, Buffer.from(text, "base64").toString()]) {
-      // Texts such as annotations often contain the object as JSON.
-      for (const spelling of [plain, JSON.stringify(plain).slice(1, -1)]) {
-        if (spelling.length >= MIN_LENGTH && text !== REMOVED && !known.has(spelling)) secrets.add(spelling);
+      for (const form of [plain, JSON.stringify(plain).slice(1, -1)]) {
+        if (form.length >= MIN_LENGTH && !this.#publicValues.has(form)) this.#secrets.add(form);
       }
     }
-    return REMOVED;
-  };
-  let searches = 0;
-  let isCollecting = false;
-  const redactText = (text: string): string => {
-    if (isCollecting) return text;
-    searches += (1 + secrets.size) * (1 + text.length / 1_000);
-    if (searches > MAX_SEARCHES) throw new RangeError("the review is too complex to record");
+  }
+
+  #redactText(text: string): string {
+    if (this.#isCollecting) return text;
+    // Every 1,000 characters count as another search.
+    this.#searches += (1 + this.#secrets.size) * (1 + text.length / 1_000);
+    if (this.#searches > MAX_SEARCHES) throw tooComplex();
     let safe = text.replace(SECRET_TEXT, `$<before>$<option>${MARK}`);
-    // The mark is shorter than any secret. With a longer text, secrets such as "remov" would let the result grow.
-    for (const secret of secrets) safe = safe.replaceAll(secret, MARK);
+    for (const secret of this.#secrets) safe = safe.replaceAll(secret, MARK);
     return safe.replaceAll(MARK, REMOVED);
-  };
-  const visit = (value: unknown, isSecretObject: boolean, keys: readonly string[]): unknown => {
-    if (value === null || value === undefined) return value;
-    if (keys.length > MAX_LEVELS) throw new RangeError("the review is too complex to record");
-    if (typeof value !== "object") {
-      if (isSecret(value, isSecretObject, keys)) return remove(value);
-      if (typeof value !== "string") return value;
-      if (!isPublic(keys) || value.search(SECRET_TEXT) !== -1) return redactText(value);
-      known.add(value);
-      return value;
-    }
-    if (Array.isArray(value)) {
-      return value.map((item, index) => {
-        // The value of an option can be the next argument: ["--password", "x"].
-        const before: unknown = value[index - 1];
-        const isOption = typeof before === "string" && /^--?[\w-]{1,100}$/.test(before);
-        const option = isOption ? before.replace(/^-+/, "") : "";
-        const isSecretItem = SECRET_FIELD.test(option) || /(?:secret|pass)$/i.test(option);
-        const isValue = typeof item === "string" && !item.startsWith("-");
-        const own = isSecretItem && isValue ? [...keys, "password"] : keys;
-        return visit(item, isSecretObject, [...own, String(index)]);
-      });
-    }
-    if (value instanceof Error) return redactText(String(value));
-    const { kind, name } = value as { kind?: unknown; name?: unknown };
-    const isOwn = isSecretObject || kind === "Secret";
-    // A nested object, such as an item of a List, has its own fields. The data of a Secret can have any keys.
-    const path = typeof kind === "string" && !isSecretData(isSecretObject, keys) ? [] : keys;
-    // For example, a header of a probe: { name: Authorization, value: … }.
-    const isSecretValue = typeof name === "string" && SECRET_FIELD.test(name);
-    const copy: [string, unknown][] = [];
-    for (const [key, member] of Object.entries(value)) {
-      if (key === "managedFields" || key === LAST_APPLIED) continue;
-      const own = isSecretValue && key === "value" ? "password" : key;
-      copy.push([redactText(key), visit(member, isOwn, [...path, own])]);
-    }
-    return Object.fromEntries(copy);
-  };
-  return {
-    collect(value, isSecretObject = false) {
-      isCollecting = true;
-      visit(value, isSecretObject, []);
-      isCollecting = false;
-      for (const knownText of known) secrets.delete(knownText);
-    },
-    redact: <T>(value: T, isSecretObject = false, at: readonly string[] = []) => visit(value, isSecretObject, at) as T,
-  };
+  }
 }
 
 /** Returns the changes of a mutator without secrets, as in a `RecordedReview`. @internal */
@@ -139,8 +164,8 @@ export function redactPatch(
   });
 }
 
-/** Removes what a plugin keeps of a Secret, because keys can also be secrets. A boolean and a missing Secret stay. */
-export function removeKept(kept: unknown): unknown {
+/** Replaces all that a plugin keeps of a Secret, since even keys can be sensitive. Booleans and `undefined` stay. */
+export function redactCachedSecret(kept: unknown): unknown {
   return kept === undefined || typeof kept === "boolean" ? kept : REMOVED;
 }
 
@@ -151,15 +176,19 @@ export function withoutPublicFields(kept: unknown): unknown {
   return { ...secret, apiVersion: undefined, kind: undefined, type: undefined, metadata: secret.metadata?.annotations };
 }
 
-const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+function isSecretFlag(argument: unknown): boolean {
+  if (typeof argument !== "string" || !/^--?[\w-]{1,100}$/.test(argument)) return false;
+  const name = argument.replace(/^-+/, "");
+  return SECRET_FIELD.test(name) || /(?:secret|pass)$/i.test(name);
+}
 
 function isPublic(keys: readonly string[]): boolean {
   return PUBLIC_FIELD.test(keys.at(-1) ?? "") || /^(?:labels|matchLabels)$/.test(keys.at(-2) ?? "");
 }
 
-/** Annotations of a Secret often repeat its data. */
+/** Returns whether a path leads into a Secret's data, or into its annotations, which often repeat the data. */
 function isSecretData(isSecretObject: boolean, keys: readonly string[]): boolean {
-  // A list of Secrets begins with an index.
+  // The optional index is for a list of Secrets.
   const fields = /^(?:\d+\/)?(?:data|stringData|metadata\/annotations)(?:\/|$)/;
   return isSecretObject && fields.test(keys.join("/"));
 }
@@ -168,7 +197,7 @@ function isSecret(value: unknown, isSecretObject: boolean, keys: readonly string
   if (isSecretData(isSecretObject, keys)) return true;
   // `env` is a list of names and values: env/0/value.
   if (keys.at(-1) === "value" && keys.at(-3) === "env") return true;
-  // Also an item of a list, such as password/0.
+  // Skip array indexes, so that password/0 counts as `password`.
   const field = keys.findLast((key) => !/^\d+$/.test(key)) ?? "";
   return typeof value === "string" && SECRET_FIELD.test(field);
 }

@@ -3,6 +3,9 @@ import type { RecordedReview } from "./recorded-review.ts";
 const MAX_REVIEWS = 500;
 const MAX_CHARACTERS = 16 * 2 ** 20;
 
+/** This many recent allowed reviews are kept for as long as denials are. */
+const PROTECTED_ALLOWED_REVIEWS = 50;
+
 /** Function that is called for each added review, and for each review that the store has removed. @internal */
 export type StoreListener = (change: { added?: RecordedReview; removed?: string }) => void;
 
@@ -20,14 +23,14 @@ export class ReviewStore {
     const text = JSON.stringify(review);
     const size = text.length;
     this.#remove(review.id);
-    // In V8, a shortened message keeps the whole text in memory. A copy has only the counted size.
+    // Store a copy, because a sliced string in V8 retains the whole original, which `size` doesn't count.
     this.#reviews.set(review.id, { review: JSON.parse(text) as RecordedReview, size });
     this.#size += size;
-    this.#tell({ added: review });
+    this.#notify({ added: review });
     while (this.#reviews.size > MAX_REVIEWS || this.#size > MAX_CHARACTERS) {
-      const oldest = this.#findOldest();
+      const oldest = this.#findNextToEvict();
       this.#remove(oldest);
-      this.#tell({ removed: oldest });
+      this.#notify({ removed: oldest });
     }
   }
 
@@ -40,13 +43,13 @@ export class ReviewStore {
     return [...this.#reviews.values()].map(({ review }) => review);
   }
 
-  /** @returns a function that ends the calls */
+  /** @returns a function that unsubscribes */
   subscribe(listener: StoreListener): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
 
-  #tell(change: Parameters<StoreListener>[0]): void {
+  #notify(change: Parameters<StoreListener>[0]): void {
     for (const listener of this.#listeners) listener(change);
   }
 
@@ -55,11 +58,11 @@ export class ReviewStore {
     this.#reviews.delete(id);
   }
 
-  /** Returns the oldest allowed review. The last 50 allowed ones are kept as long as denials. */
-  #findOldest(): string {
+  /** Returns the ID of the oldest allowed review, or of the oldest review overall if few allowed ones remain. */
+  #findNextToEvict(): string {
     const all = this.list();
     const allowed = all.filter(({ result }) => result === "allowed" || result === "changed");
-    const [oldest] = allowed.length > 50 ? allowed : all;
+    const [oldest] = allowed.length > PROTECTED_ALLOWED_REVIEWS ? allowed : all;
     return oldest?.id ?? "";
   }
 }

@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
-import { PassThrough } from "node:stream";
 import { Router } from "@koa/router";
 import type { AdmissionRequest } from "@gatewright/core";
 import Koa from "koa";
@@ -16,6 +15,7 @@ import type {
   ReviewRequest,
   WebhookMatch,
 } from "./api.ts";
+import { EventStreams } from "./event-streams.ts";
 import type { RecordedReview } from "./recorded-review.ts";
 import type { ReviewStore } from "./review-store.ts";
 
@@ -52,13 +52,7 @@ export interface Inspector {
 /** Maximum number of open pages. */
 const MAX_PAGES = 20;
 
-/**
- * Size of the events that wait for slow pages, in bytes. The slowest page is then disconnected, and connects again. The
- * server of a cluster needs its memory for reviews.
- */
-const MAX_WAITING = 64 * 2 ** 20;
-
-const ALIVE_MS = 15_000;
+const HEARTBEAT_MS = 15_000;
 
 /** Maximum size of a request, in bytes. Recorded reviews are smaller. */
 const MAX_BODY = 4 * 2 ** 20;
@@ -78,35 +72,59 @@ const HEADERS = {
 export async function startInspector(options: InspectorOptions): Promise<Inspector> {
   const { store, port = 8400, token, getState } = options;
   const startedAt = new Date().toISOString();
-  const pages = new Set<PassThrough>();
+  const streams = new EventStreams();
   const { pageFiles } = await import("#page");
-
-  const send = (page: PassThrough, event: InspectorEvent): void => {
-    if (page.destroyed) return;
-    page.write(`${JSON.stringify(event)}\n`);
-    const waiting = [...pages].map((stream) => stream.writableLength + stream.readableLength);
-    if (waiting.reduce((sum, bytes) => sum + bytes, 0) <= MAX_WAITING) return;
-    [...pages][waiting.indexOf(Math.max(...waiting))]?.destroy();
-  };
-  const sendAll = (event: InspectorEvent): void => pages.forEach((page) => send(page, event));
   const stateEvent = (): InspectorEvent => ({
     type: "state",
     state: { startedAt, ...getState() },
   });
 
+  const app = new Koa();
+  app.silent = true;
+  app.use(requireLocalOrigin);
+  // The static files contain no secrets, so they alone are served without the token.
+  app.use(createFileRouter(pageFiles).routes());
+  app.use(requireToken(token));
+  app.use(exposeErrors);
+  app.use(createApiRouter(options, streams, stateEvent).routes());
+  const handle = app.callback();
+  const server = createServer((request, response) => void handle(request, response));
+  server.listen(port, "127.0.0.1");
+  await once(server, "listening");
+  const unsubscribe = store.subscribe(({ added, removed }) => {
+    if (added !== undefined) streams.broadcast({ type: "review", review: added });
+    if (removed !== undefined) streams.broadcast({ type: "removed", id: removed });
+  });
+  const heartbeat = setInterval(() => streams.broadcast({ type: "alive" }), HEARTBEAT_MS);
+  const boundPort = (server.address() as AddressInfo).port;
+  return {
+    port: boundPort,
+    url: `http://127.0.0.1:${boundPort}/${token === undefined ? "" : `#token=${token}`}`,
+    stateChanged: () => streams.broadcast(stateEvent()),
+    async close() {
+      unsubscribe();
+      clearInterval(heartbeat);
+      streams.close();
+      server.close();
+      server.closeAllConnections();
+      await once(server, "close");
+    },
+  };
+}
+
+function createApiRouter(options: InspectorOptions, streams: EventStreams, stateEvent: () => InspectorEvent): Router {
+  const { store } = options;
   const api = new Router({ prefix: "/api" });
   api.get("/events", (ctx) => {
-    if (pages.size >= MAX_PAGES) {
+    if (streams.size >= MAX_PAGES) {
       ctx.throw(503, `${MAX_PAGES} pages are open: close one`, { expose: true });
     }
-    const page = new PassThrough();
-    pages.add(page);
-    page.once("close", () => pages.delete(page));
-    ctx.req.once("close", () => page.destroy());
-    send(page, stateEvent());
-    for (const review of store.list()) send(page, { type: "review", review });
+    const stream = streams.open();
+    ctx.req.once("close", () => stream.destroy());
+    streams.send(stream, stateEvent());
+    for (const review of store.list()) streams.send(stream, { type: "review", review });
     ctx.type = "application/x-ndjson";
-    ctx.body = page;
+    ctx.body = stream;
   });
   const review = ({ path, request }: ReviewRequest, before?: RecordedReview) =>
     options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, before);
@@ -123,6 +141,10 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   api.post("/explain", async (ctx) => {
     ctx.body = (await options.explain?.(await readJson<AdmissionRequest>(ctx))) ?? [];
   });
+  return api;
+}
+
+function createFileRouter(pageFiles: ReadonlyMap<string, string>): Router {
   const files = new Router();
   files.get("/{:file}", (ctx, next) => {
     const name = ctx.params["file"] ?? "index.html";
@@ -131,54 +153,35 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
     ctx.type = extname(name);
     ctx.body = file;
   });
+  return files;
+}
 
-  const app = new Koa();
-  app.silent = true;
-  app.use(async (ctx, next) => {
-    ctx.set(HEADERS);
-    // A page of another site can reach this port with a host name that it points to 127.0.0.1.
-    const isLocal = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/.test(ctx.get("Host"));
-    const origin = ctx.get("Origin");
-    if (!isLocal || (origin !== "" && origin !== `http://${ctx.get("Host")}`)) {
-      ctx.throw(403, "open the URL that the command printed");
-    }
-    await next();
-  });
-  app.use(files.routes());
-  // Only the files of the page have no secrets.
-  app.use(async (ctx, next) => {
-    if (!isEqual(ctx.get("Authorization"), token)) {
+/** Sets the security headers, and rejects requests from other sites. */
+function requireLocalOrigin(ctx: Koa.Context, next: Koa.Next): Promise<void> {
+  ctx.set(HEADERS);
+  // Check Host to prevent DNS rebinding, in which another site points its own name at 127.0.0.1.
+  const isLocal = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/.test(ctx.get("Host"));
+  const origin = ctx.get("Origin");
+  if (!isLocal || (origin !== "" && origin !== `http://${ctx.get("Host")}`)) {
+    ctx.throw(403, "open the URL that the command printed");
+  }
+  return next();
+}
+
+function requireToken(token: string | undefined): Koa.Middleware {
+  return async (ctx, next) => {
+    if (!isAuthorized(ctx.get("Authorization"), token)) {
       ctx.throw(401, "the token in the URL is wrong: open the URL that the command printed");
     }
-    await next().catch((error: Error) => {
-      // The page shows the reason.
-      throw "status" in error ? error : Object.assign(error, { status: 502, expose: true });
-    });
-  });
-  app.use(api.routes());
-  const handle = app.callback();
-  const server = createServer((request, response) => void handle(request, response));
-  server.listen(port, "127.0.0.1");
-  await once(server, "listening");
-  const unsubscribe = store.subscribe(({ added, removed }) => {
-    if (added !== undefined) sendAll({ type: "review", review: added });
-    if (removed !== undefined) sendAll({ type: "removed", id: removed });
-  });
-  const alive = setInterval(() => sendAll({ type: "alive" }), ALIVE_MS);
-  const taken = (server.address() as AddressInfo).port;
-  return {
-    port: taken,
-    url: `http://127.0.0.1:${taken}/${token === undefined ? "" : `#token=${token}`}`,
-    stateChanged: () => sendAll(stateEvent()),
-    async close() {
-      unsubscribe();
-      clearInterval(alive);
-      for (const page of pages) page.destroy();
-      server.close();
-      server.closeAllConnections();
-      await once(server, "close");
-    },
+    await next();
   };
+}
+
+/** Turns an unexpected error into a 502 response with its message, so that the page can show the reason. */
+function exposeErrors(_ctx: Koa.Context, next: Koa.Next): Promise<void> {
+  return next().catch((error: Error) => {
+    throw "status" in error ? error : Object.assign(error, { status: 502, expose: true });
+  });
 }
 
 /** Reads the JSON text of a request. Responds with 413 if it is too large, and 400 if it is not a JSON object. */
@@ -197,7 +200,7 @@ async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
   return ctx.throw(400, "the body must be a JSON object");
 }
 
-function isEqual(authorization: string, token: string | undefined): boolean {
+function isAuthorized(authorization: string, token: string | undefined): boolean {
   if (token === undefined) return true;
   const [actual, expected] = [Buffer.from(authorization), Buffer.from(`Bearer ${token}`)];
   return actual.length === expected.length && timingSafeEqual(actual, expected);

@@ -17,8 +17,10 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
   const store = new ReviewStore();
   const replays = new Map<string, (review: RecordedReview) => void>();
   const recorded = recordReviews(options, (review) => {
-    const end = replays.get(review.id) ?? ((replayed) => store.add(replayed));
-    end(review);
+    // A replay is returned to its caller instead of being stored.
+    const onReplayed = replays.get(review.id);
+    if (onReplayed === undefined) store.add(review);
+    else onReplayed(review);
   });
   const onStart: ServerOptions["onStart"] = async (started) => {
     const { endpoints, log } = started;

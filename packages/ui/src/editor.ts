@@ -59,9 +59,13 @@ export function focusLine(view: EditorView, lineIndex: number, y: "center" | "ne
 
 /** Creates an editor for an object, with the cursor in the given line. */
 export function createEditor(parent: HTMLElement, text: string, lineIndex: number, onSubmit: () => void): EditorView {
-  const submit = keymap.of([{ key: "Mod-Enter", run: () => (onSubmit(), true) }]);
+  const run = () => {
+    onSubmit();
+    return true;
+  };
+  const submit = keymap.of([{ key: "Mod-Enter", run }]);
   const view = createView(parent, text, "Object as YAML", [submit, yaml()]);
-  // To center the line, the editor would also scroll the elements around it.
+  // Don't center the line, because that would also scroll the elements around the editor.
   focusLine(view, lineIndex, "nearest");
   return view;
 }

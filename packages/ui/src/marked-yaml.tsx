@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { shorten } from "./review-parts.tsx";
 import type { Finding, Hunk, YamlLine } from "./yaml.ts";
 
-/** A browser needs seconds for objects of a megabyte. */
+/** Longer output is truncated, because rendering a 1 MB object takes seconds. */
 const MAX_LINES = 1000;
 
 export interface MarkedYamlProps {
@@ -23,14 +23,15 @@ export function MarkedYaml({ lines, lineOf, findings = [], target, onEdit }: Mar
   const [showsAll, setShowsAll] = useState(false);
   const box = useRef<HTMLPreElement>(null);
   const targetLine = useRef<HTMLDivElement>(null);
-  const marks = Map.groupBy(
+  const findingsByLine = Map.groupBy(
     findings.filter(({ field }) => field),
     ({ field = "" }) => lineOf(field),
   );
   const field = target?.field ?? findings.find((finding) => finding.field)?.field;
   const targetIndex = field && lineOf(field);
-  const last = Math.max(MAX_LINES, ...[...marks.keys()].map((line) => line + 10));
-  const shown = showsAll ? lines : lines.slice(0, last);
+  // Never truncate a marked line, or the context below it.
+  const lineLimit = Math.max(MAX_LINES, ...[...findingsByLine.keys()].map((line) => line + 10));
+  const shown = showsAll ? lines : lines.slice(0, lineLimit);
   useEffect(() => {
     if (box.current === null || targetLine.current === null) return;
     box.current.scrollTop = targetLine.current.offsetTop - box.current.clientHeight / 3;
@@ -40,18 +41,18 @@ export function MarkedYaml({ lines, lineOf, findings = [], target, onEdit }: Mar
   return (
     <pre ref={box} class="yaml" tabIndex={0}>
       {shown.map(({ indent, key, rest }, index) => {
-        const found = marks.get(index) ?? [];
+        const lineFindings = findingsByLine.get(index) ?? [];
         return (
           <>
             <div
-              class={found[0] ? `line marked ${found[0].kind}` : "line"}
+              class={lineFindings[0] ? `line marked ${lineFindings[0].kind}` : "line"}
               ref={index === targetIndex ? targetLine : null}
             >
               {indent}
               <span class="key">{key}</span>
               {shorten(rest)}
             </div>
-            {found.map(({ plugin, message, kind, field = "" }) => (
+            {lineFindings.map(({ plugin, message, kind, field = "" }) => (
               <div class={`note ${kind}`}>
                 <b>{plugin}</b> {shorten(message)}
                 {onEdit && (

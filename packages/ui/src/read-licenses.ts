@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** Returns the licenses of the packages with these bundled files. A page must be distributed with their text. */
+/** Returns the license texts of the npm packages that `files` belong to, which must ship with the bundle. */
 export function readLicenses(files: readonly string[]): string {
   const packages = files.map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.[0]);
   return [...new Set(packages)]

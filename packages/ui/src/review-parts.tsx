@@ -24,7 +24,7 @@ export const shorten = (text: string) =>
   text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}… (${text.length - MAX_LENGTH} more characters)` : text;
 
 /** Formats a duration: `0.4 ms`, `12 ms`, `10 s`. */
-export function formatTime(milliseconds: number): string {
+export function formatDuration(milliseconds: number): string {
   if (milliseconds >= 1000) return `${Number((milliseconds / 1000).toFixed(1))} s`;
   return `${Number(milliseconds.toFixed(milliseconds < 10 ? 1 : 0))} ms`;
 }

@@ -27,7 +27,7 @@ export interface Hunk {
   readonly lines: readonly string[];
 }
 
-/** kubectl reads YAML 1.1, in which `0644` is an octal number and `yes` is `true`. */
+/** Use YAML 1.1 like kubectl, so that `0644` is an octal number and `yes` is `true`. */
 const version = "1.1";
 
 export function toYaml(value: unknown): string {
@@ -45,10 +45,8 @@ function parseField(field: string): string[] {
 }
 
 /**
- * Writes an object as lines of YAML.
- *
- * @returns the text, its lines, and a function that returns the line of a field. For a field that the object does not have, it is
- * the line of the nearest parent
+ * Serializes a value as YAML. `lineOf` returns the line index of a field, or of its nearest ancestor if the field is
+ * missing.
  */
 export function toYamlLines(value: unknown) {
   const text = toYaml(value);
@@ -56,7 +54,7 @@ export function toYamlLines(value: unknown) {
   const document = parseDocument(text, {
     version,
     lineCounter: counter,
-    // The check of an object with 30,000 keys would take a minute.
+    // Skip the check for duplicates, which would take a minute for 30,000 keys.
     uniqueKeys: false,
   });
   const keys = new Map<number, [start: number, end: number]>();
@@ -111,11 +109,11 @@ export function applyPatch(object: unknown, patch: readonly { op: string; path: 
   }, object);
 }
 
-/** Returns the changed parts of two objects as YAML, each with three lines before and after it. */
+/** Returns the hunks of a diff between the YAML of two objects, or `undefined` if there are too many changes. */
 export function diffYaml(before: unknown, after: unknown) {
   const patch = structuredPatch("", "", toYaml(before), toYaml(after), "", "", {
     context: 3,
-    // Comparing two very different texts takes quadratic time.
+    // Give up on very different texts, because comparing them takes quadratic time.
     maxEditLength: 2000,
   });
   return patch?.hunks;

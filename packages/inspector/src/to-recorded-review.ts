@@ -1,0 +1,169 @@
+import type { AdmissionRequest, Outcome } from "@gatewright/core";
+import { describeError } from "@gatewright/core/diagnostics";
+import type { RecordedFinding, RecordedLine, RecordedPlugin, RecordedRead, RecordedReview } from "./recorded-review.ts";
+import { createRedactor, type Redactor, redactCachedSecret, redactPatch, withoutPublicFields } from "./redact.ts";
+
+/** Maximum size of a recorded review as JSON, in characters. Larger ones are recorded without their objects. */
+const MAX_REVIEW_LENGTH = 1_000_000;
+
+// Limits for a review that is recorded without its objects.
+const MAX_SHORT_FINDINGS = 20;
+const MAX_SHORT_MESSAGE_LENGTH = 1_000;
+
+/** What the recorder captures while a plugin's handler runs. */
+export interface PluginCall {
+  readonly name: string;
+  readonly config: unknown;
+  readonly isPodTemplate: boolean;
+  milliseconds: number;
+  readonly log: RecordedLine[];
+  readonly reads: RecordedRead[];
+}
+
+/** A finished review that may still contain secrets. */
+export interface RawReview {
+  readonly path: string;
+  readonly request: AdmissionRequest;
+  readonly outcome: Outcome;
+  readonly plugins: readonly PluginCall[];
+  readonly times: Pick<RecordedReview, "time" | "milliseconds" | "timeoutMs">;
+}
+
+/** Redacts a review. Falls back to the short form if the review is too large, or too complex to redact. */
+export function toRecordedReview(raw: RawReview): RecordedReview {
+  try {
+    const review = redactReview(raw);
+    return JSON.stringify(review).length <= MAX_REVIEW_LENGTH ? review : toShortReview(raw, review.findings);
+  } catch {
+    return toShortReview(raw);
+  }
+}
+
+function redactReview({ path, request, outcome, plugins, times }: RawReview): RecordedReview {
+  const { object, oldObject, ...attributes } = request;
+  const isSecret = request.kind.kind === "Secret";
+  const { collect, redact } = createRedactor();
+  const changes = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
+
+  collect(attributes);
+  for (const candidate of [object, oldObject]) collect(candidate, isSecret);
+  for (const { config } of plugins) collect(config);
+  for (const read of plugins.flatMap(({ reads }) => reads)) {
+    // A plugin can keep any part of a Secret under any name, so all values count as the Secret's data.
+    collect({ data: isSecretRead(read) ? withoutPublicFields(read.result) : read.result }, isSecretRead(read));
+  }
+
+  return {
+    id: `${path}/${request.uid}`,
+    path,
+    result: getResult(outcome),
+    ...times,
+    request: {
+      object: redact(object, isSecret),
+      oldObject: redact(oldObject, isSecret),
+      ...(redact(attributes) as Omit<AdmissionRequest, "object" | "oldObject">),
+    },
+    findings: redact(listFindings(outcome)),
+    patch: redactPatch(outcome.patch, isSecret, redact),
+    plugins: plugins.map(({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
+      const patch = changes.get(name);
+      return {
+        name,
+        milliseconds,
+        log: redact(log),
+        reads: reads.map((read) => ({ ...read, result: redactReadResult(read, redact) })),
+        ...(config !== undefined && { config: redact(config) }),
+        ...(isPodTemplate && { isPodTemplate }),
+        ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
+      };
+    }),
+  };
+}
+
+const isSecretRead = ({ args }: RecordedRead) => args[0] === "v1/secrets";
+
+function redactReadResult(read: RecordedRead, redact: Redactor["redact"]): unknown {
+  const { method, result } = read;
+  if (!isSecretRead(read)) return redact(result);
+  return method === "list" ? (result as unknown[]).map(redactCachedSecret) : redactCachedSecret(result);
+}
+
+function getResult({ kind, patch }: Outcome): RecordedReview["result"] {
+  if (kind === "allow") return patch.length > 0 ? "changed" : "allowed";
+  return kind === "deny" ? "denied" : "error";
+}
+
+/**
+ * Returns a review without its objects.
+ *
+ * @param redactedFindings - if omitted, findings are recorded without their messages, which could contain secrets
+ */
+export function toShortReview(raw: RawReview, redactedFindings?: readonly RecordedFinding[]): RecordedReview {
+  const { path, request, outcome, plugins, times } = raw;
+  const findings =
+    redactedFindings ?? listFindings(outcome).map(({ plugin, kind }) => ({ plugin, kind, message: "(not recorded)" }));
+  const toStub = (full: AdmissionRequest["object"]) =>
+    full && {
+      apiVersion: full.apiVersion ?? "",
+      kind: full.kind ?? "",
+      metadata: { name: full.metadata?.name ?? "" },
+    };
+  const { uid, kind, resource, subResource, name, namespace, operation, userInfo } = request;
+  return {
+    id: `${path}/${uid}`,
+    path,
+    result: getResult(outcome),
+    ...times,
+    isShortened: true,
+    request: {
+      uid,
+      kind,
+      resource,
+      operation,
+      userInfo: { username: userInfo.username ?? "" },
+      object: toStub(request.object),
+      oldObject: toStub(request.oldObject),
+      ...(subResource !== undefined && { subResource }),
+      ...(name !== undefined && { name }),
+      ...(namespace !== undefined && { namespace }),
+    },
+    findings: findings
+      .slice(0, MAX_SHORT_FINDINGS)
+      .map((finding) => ({ ...finding, message: finding.message.slice(0, MAX_SHORT_MESSAGE_LENGTH) })),
+    patch: [],
+    plugins: plugins.map((plugin) => ({
+      name: plugin.name,
+      milliseconds: plugin.milliseconds,
+      log: [],
+      reads: [],
+    })),
+  };
+}
+
+function listFindings({ denials, errors, warnedBy = [], unenforced }: Outcome): RecordedFinding[] {
+  return [
+    ...denials.map(
+      ({ plugin, message, field }): RecordedFinding => ({
+        plugin,
+        kind: "denial",
+        message,
+        ...(field !== undefined && { field }),
+      }),
+    ),
+    ...errors.map((error): RecordedFinding => {
+      return { plugin: error.plugin, kind: "error", message: getReason(error) };
+    }),
+    ...warnedBy.map((warning): RecordedFinding => ({ kind: "warning", ...warning })),
+    ...unenforced.map(
+      ({ plugin, kind, message, field, enforcement, error }): RecordedFinding => ({
+        plugin,
+        kind,
+        enforcement,
+        message: error ? getReason(error) : message,
+        ...(field !== undefined && { field }),
+      }),
+    ),
+  ];
+}
+
+const getReason = ({ code, cause }: Outcome["errors"][number]): string => `${code}: ${describeError(cause)}`;
