@@ -74,17 +74,17 @@ export function readRecipes(): Entry[] {
   return files.toSorted().map((file) => {
     const example = parse(read(file)) as ExampleFile;
     const readBeside = (ending: string) => read(file.replace(/\.example\.yaml$/, ending));
-    const own = { code: readBeside(".ts"), config: toConfigTexts(example.config) };
+    const pluginState = { code: readBeside(".ts"), config: toConfigTexts(example.config) };
     return {
       name: basename(file, ".example.yaml"),
       description: /^# (.*)/.exec(readBeside(".md"))?.[1] ?? "",
-      state: { ...toSharedState(example), ...own, policies: {}, runsCode: true },
+      state: { ...toSharedState(example), ...pluginState, policies: {}, runsCode: true },
       examples: listExamples(example),
     };
   });
 }
 
-/** Returns the objects that are older than the policy, with the namespace of the example if it has labels. */
+/** Returns the objects that exist before the policy is installed, plus the example's namespace if it has labels. */
 export function listExisting({ existing = [], namespaceLabels: labels }: ExampleFile) {
   const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE, labels } };
   return [...(labels ? [namespace] : []), ...existing] as KubernetesObject[];

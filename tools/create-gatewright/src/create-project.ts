@@ -41,7 +41,7 @@ export function createProject(folder: string, { template, resource, crd }: Proje
   checkFolder(folder);
   checkResource(resource);
   const apiVersion = [resource.group, resource.version].filter(Boolean).join("/");
-  // The templates are a project for Deployments. So they can be compiled and tested in this repository.
+  // The templates use real names instead of placeholders, so that they compile and are tested in this repository.
   const replacements: Readonly<Record<string, string>> = {
     "my-policies": toPackageName(folder),
     "0.1.0": getVersion(),
@@ -62,8 +62,8 @@ export function createProject(folder: string, { template, resource, crd }: Proje
     for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
       if (!entry.isFile()) continue;
       const source = join(entry.parentPath, entry.name);
-      // The names in the package begin with `_`. Otherwise, npm would not publish .gitignore, and would read
-      // package.json. The import in gatewright.config.ts works only in the new project.
+      // Strip the `_` prefix. It keeps npm from dropping .gitignore and reading package.json, and keeps tsc from
+      // checking gatewright.config.ts, whose import only resolves in the new project.
       const file = relative(from, source).replace(/^_/, "");
       let text = rename(readFileSync(source, "utf8"));
       if (file.endsWith(".test.ts")) text = adaptTest(text, resource, crd);
@@ -79,7 +79,7 @@ export function createProject(folder: string, { template, resource, crd }: Proje
 /** Names the plugin and the sample after the kind, and gives the commands the CustomResourceDefinition. */
 function getCrdReplacements({ kind, resource, group }: Resource): Record<string, string> {
   const name = kind.toLowerCase();
-  // A kind such as Function is a reserved word.
+  // Add a suffix, because a lowercased kind such as `function` can be a reserved word.
   const variable = `${name.replaceAll("-", "")}Plugin`;
   return {
     "require-team": name,
@@ -124,7 +124,7 @@ export function getVersion(): string {
   return (JSON.parse(readFileSync(file, "utf8")) as { version: string }).version;
 }
 
-/** Adds to the test of a new project what the tester cannot derive from the kind. */
+/** Adds what `PluginTester` can't derive from the kind: an irregular plural, or the CRD and its required fields. */
 function adaptTest(text: string, { resource, kind }: Resource, crd?: Crd): string {
   if (crd === undefined) {
     // The test derives usual plurals, such as `deployments`, from the kind.

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import type { Resource } from "./resource.ts";
 import { createSampleFields, type Schema } from "./sample-fields.ts";
 
-/** The parts of a new project that follow from a CustomResourceDefinition. */
+/** The parts of a new project that are derived from a CustomResourceDefinition. */
 export interface Crd {
   /** The text of `crd.yaml`. */
   readonly manifest: string;
@@ -37,14 +37,14 @@ export async function readCrd(file: string, kind?: string): Promise<{ resource: 
   const text = readText(file);
   const objects = parseObjects(file, text);
   const definition = selectDefinition(file, objects, kind);
-  // A file of only this definition keeps its comments. An object from `kubectl get` cannot be applied elsewhere.
-  const isPlain = objects.length === 1 && definition.metadata?.resourceVersion === undefined;
-  const manifest = isPlain ? text : toManifest(definition);
+  // Copy the file verbatim to keep its comments, unless it has other objects or the server-set fields of `kubectl get`.
+  const canCopyVerbatim = objects.length === 1 && definition.metadata?.resourceVersion === undefined;
+  const manifest = canCopyVerbatim ? text : toManifest(definition);
   // This also checks the definition.
   const types = await generateTypes(file, manifest);
   const { group, names, versions } = definition.spec;
   const served = versions.filter((version) => version.served);
-  // The storage version works without a conversion webhook.
+  // Prefer the storage version, which works without a conversion webhook.
   const version = served.find(({ storage }) => storage) ?? served[0];
   if (version === undefined) throw new Error(`${file} serves no version of ${names.kind}: set served: true for one`);
   return {

@@ -86,16 +86,16 @@ export function parseResource(text: string): Omit<Resource, "kind"> & { readonly
   const known = builtinResources.get(text);
   if (known !== undefined) return known;
   const [resource = "", version = "", group = "", ...more] = text.split("/").toReversed();
-  const isName = GROUP.test(group) && VERSION.test(version) && PLURAL.test(resource);
-  if (isName && more.length === 0 && !(`${group}/${version}` in builtinKinds)) {
+  const isWellFormed = GROUP.test(group) && VERSION.test(version) && PLURAL.test(resource);
+  if (isWellFormed && more.length === 0 && !(`${group}/${version}` in builtinKinds)) {
     return { group, version, resource };
   }
   const plural = getPlural(resource);
-  const meant = [...builtinResources.keys()].find(
+  const suggestion = [...builtinResources.keys()].find(
     (key) => key.endsWith(`/${resource.toLowerCase()}`) || key.endsWith(`/${plural}`),
   );
-  const example = meant === undefined ? "use a name such as apps/v1/deployments or v1/pods" : `write ${meant}`;
-  throw new Error(`"${text}" is not a resource: ${example}`);
+  const hint = suggestion === undefined ? "use a name such as apps/v1/deployments or v1/pods" : `write ${suggestion}`;
+  throw new Error(`"${text}" is not a resource: ${hint}`);
 }
 
 /**

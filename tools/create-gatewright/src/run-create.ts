@@ -1,7 +1,14 @@
-import { createInterface, type Interface } from "node:readline/promises";
 import { parseArgs } from "node:util";
-import { checkFolder, createProject, getVersion, type Template, templateNames } from "./create-project.ts";
-import { checkResource, parseResource } from "./resource.ts";
+import {
+  checkFolder,
+  createProject,
+  getVersion,
+  type ProjectOptions,
+  type Template,
+  templateNames,
+} from "./create-project.ts";
+import { Prompter } from "./prompter.ts";
+import { checkResource, parseResource, type Resource } from "./resource.ts";
 
 const DEFAULT_RESOURCE = "apps/v1/deployments";
 
@@ -45,38 +52,7 @@ export async function runCreate(
   { stdin, stdout, stderr }: Pick<NodeJS.Process, "stdin" | "stdout" | "stderr">,
   install?: (folder: string) => void,
 ): Promise<number> {
-  const closed = new AbortController();
-  let terminal: Interface | undefined;
-
-  /** Asks until `parse` accepts the answer. Without a terminal, uses the fallback. */
-  async function choose<T>(
-    argument: string | undefined,
-    prompt: string,
-    fallback: string,
-    parse: (text: string) => T,
-  ): Promise<T> {
-    if (argument !== undefined || terminal === undefined) return parse(argument ?? fallback);
-    const text = fallback === "" ? `${prompt}: ` : `${prompt} (${fallback}): `;
-    for (;;) {
-      const answer = await terminal.question(text, { signal: closed.signal });
-      try {
-        return parse(answer.trim() || fallback);
-      } catch (error) {
-        stdout.write(`${(error as Error).message}\n`);
-      }
-    }
-  }
-
-  async function chooseResource(values: { resource?: string | undefined; kind?: string | undefined }) {
-    const resource = await choose(values.resource, "Resource", DEFAULT_RESOURCE, parseReviewedResource);
-    const kind =
-      resource.kind ??
-      (await choose(values.kind, `Kind of ${resource.resource}, as in a manifest`, "", (text) =>
-        parseKind(text, resource.resource),
-      ));
-    return { ...resource, kind };
-  }
-
+  const prompter = new Prompter(stdin, stdout);
   try {
     checkNode();
     const { values, positionals } = parseArguments(args);
@@ -84,47 +60,79 @@ export async function runCreate(
       stdout.write(values.help === true ? HELP : `${getVersion()}\n`);
       return 0;
     }
-    if (positionals.length === 0 && stdin.isTTY && stdout.isTTY) {
-      terminal = createInterface({ input: stdin, output: stdout });
-      // Without this signal, a question would never end after Ctrl-C or Ctrl-D.
-      terminal.once("close", () => closed.abort());
-    }
-    const folder = await choose(positionals[0], "Folder", DEFAULT_FOLDER, parseFolder);
-    const template = await choose(
-      values.template,
-      `Templates:          ${TEMPLATES}\nTemplate`,
-      "validate",
-      parseTemplate,
-    );
-    const hasPlugin = template !== "policies";
-    if (!hasPlugin && (values.resource ?? values.crd ?? values.kind) !== undefined) {
-      throw new Error("--template policies creates no plugin: remove --resource, --crd and --kind");
-    }
-    if (values.crd === undefined) {
-      const resource = await chooseResource(hasPlugin ? values : { resource: DEFAULT_RESOURCE });
-      createProject(folder, { template, resource });
-    } else {
-      if (values.resource !== undefined) throw new Error("--crd names the resource: remove --resource");
-      // This module loads the whole command line of Gatewright.
-      const { readCrd } = await import("./read-crd.ts");
-      createProject(folder, { template, ...(await readCrd(values.crd, values.kind)) });
-    }
-    // Ctrl-C reaches npm only after the terminal has left its raw mode.
-    terminal?.removeAllListeners("close").close();
+    if (positionals.length === 0 && stdin.isTTY && stdout.isTTY) prompter.open();
+    const folder = await prompter.ask({
+      argument: positionals[0],
+      prompt: "Folder",
+      fallback: DEFAULT_FOLDER,
+      parse: parseFolder,
+    });
+    const project = await chooseProject(prompter, values);
+    createProject(folder, project);
+    // Leave raw mode before installing, so that Ctrl-C reaches npm.
+    prompter.close();
     install?.(folder);
-    const isPlain = /^[\w./:@%+,-]+$/.test(folder);
-    const quoted = isPlain ? folder : `'${folder.replaceAll("'", String.raw`'\''`)}'`;
-    const enter = folder === "." ? "" : `  cd ${quoted}\n`;
-    const next = `${install ? "" : "  npm install\n"}  npm ${hasPlugin ? "test" : "run dev"}\n`;
-    stdout.write(`Created ${folder}. Now run:\n\n${enter}${next}`);
+    stdout.write(formatNextSteps(folder, project.template, { isInstalled: install !== undefined }));
     return 0;
   } catch (error) {
     const { message } = error as Error;
-    stderr.write(closed.signal.aborted ? "\nNothing was written.\n" : `${message}\n`);
+    stderr.write(prompter.isCancelled ? "\nNothing was written.\n" : `${message}\n`);
     return 1;
   } finally {
-    terminal?.close();
+    prompter.close();
   }
+}
+
+type Flags = ReturnType<typeof parseArguments>["values"];
+
+async function chooseProject(prompter: Prompter, flags: Flags): Promise<ProjectOptions> {
+  const template = await prompter.ask({
+    argument: flags.template,
+    prompt: `Templates:          ${TEMPLATES}\nTemplate`,
+    fallback: "validate",
+    parse: parseTemplate,
+  });
+  const hasPlugin = template !== "policies";
+  if (!hasPlugin && (flags.resource ?? flags.crd ?? flags.kind) !== undefined) {
+    throw new Error("--template policies creates no plugin: remove --resource, --crd and --kind");
+  }
+  if (flags.crd === undefined) {
+    return { template, resource: await chooseResource(prompter, hasPlugin ? flags : { resource: DEFAULT_RESOURCE }) };
+  }
+  if (flags.resource !== undefined) throw new Error("--crd names the resource: remove --resource");
+  // Imported lazily, because it loads the whole Gatewright CLI.
+  const { readCrd } = await import("./read-crd.ts");
+  return { template, ...(await readCrd(flags.crd, flags.kind)) };
+}
+
+async function chooseResource(prompter: Prompter, flags: Flags): Promise<Resource> {
+  const resource = await prompter.ask({
+    argument: flags.resource,
+    prompt: "Resource",
+    fallback: DEFAULT_RESOURCE,
+    parse: parseReviewedResource,
+  });
+  const kind =
+    resource.kind ??
+    (await prompter.ask({
+      argument: flags.kind,
+      prompt: `Kind of ${resource.resource}, as in a manifest`,
+      fallback: "",
+      parse: (text) => parseKind(text, resource.resource),
+    }));
+  return { ...resource, kind };
+}
+
+function formatNextSteps(folder: string, template: Template, { isInstalled }: { isInstalled: boolean }): string {
+  const commands: string[] = [];
+  if (folder !== ".") commands.push(`cd ${quoteForShell(folder)}`);
+  if (!isInstalled) commands.push("npm install");
+  commands.push(template === "policies" ? "npm run dev" : "npm test");
+  return `Created ${folder}. Now run:\n\n  ${commands.join("\n  ")}\n`;
+}
+
+function quoteForShell(text: string): string {
+  return /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 function parseFolder(text: string): string {
@@ -168,7 +176,7 @@ function parseArguments(args: string[]) {
         help: { ...boolean, short: "h" },
       },
     });
-    // npm takes options before "--" for its own, and passes on only their values.
+    // Extra positionals suggest a missing "--": npm then consumes the options, and passes on only their values.
     if (parsed.positionals.length < 2) return parsed;
   } catch (error) {
     const [unknownOption] = (error as Error).message.split(". ");

@@ -51,12 +51,13 @@ export function createSampleFields(schema: Schema): Record<string, unknown> {
 }
 
 function createValue(schema: Schema): unknown {
-  const given = schema.default ?? schema.enum?.[0];
-  if (given !== undefined) return given;
+  const declared = schema.default ?? schema.enum?.[0];
+  if (declared !== undefined) return declared;
   if (schema.type === "boolean") return false;
   if (schema.type === "string") return createText(schema);
-  if (schema.type === "array")
+  if (schema.type === "array") {
     return Array.from({ length: schema.minItems ?? 0 }, () => createValue(schema.items ?? {}));
+  }
   if (schema.type === "integer" || schema.type === "number" || schema["x-kubernetes-int-or-string"]) {
     const { minimum = 0, maximum = Infinity, exclusiveMinimum = false } = schema;
     return Math.min(Math.max(1, minimum + Number(exclusiveMinimum)), maximum);
@@ -73,7 +74,7 @@ function matches(pattern: string, text: string): boolean {
   try {
     return new RegExp(pattern).test(text);
   } catch {
-    // Go has syntax that JavaScript lacks, such as (?i).
+    // Treat Go syntax that JavaScript lacks, such as (?i), as a mismatch.
     return false;
   }
 }
@@ -85,7 +86,7 @@ function createObject(schema: Schema): Record<string, unknown> {
   for (const name of [...Object.keys(properties), "example"]) {
     if (names.size < minProperties) names.add(name);
   }
-  const other = typeof additionalProperties === "object" ? additionalProperties : {};
-  const object = Object.fromEntries([...names].map((name) => [name, createValue(properties[name] ?? other)]));
+  const fallbackSchema = typeof additionalProperties === "object" ? additionalProperties : {};
+  const object = Object.fromEntries([...names].map((name) => [name, createValue(properties[name] ?? fallbackSchema)]));
   return schema["x-kubernetes-embedded-resource"] ? { ...object, apiVersion: "v1", kind: "ConfigMap" } : object;
 }

@@ -18,8 +18,8 @@ export interface Example extends Pick<State, "manifest" | "command"> {
 
 /** Returns the parts of the state that an example sets. */
 export function getExample({ state, examples }: Entry, index: number): Partial<State> {
-  const { label: _, ...own } = examples[index] ?? {};
-  return { ...state, ...own };
+  const { label: _, ...example } = examples[index] ?? {};
+  return { ...state, ...example };
 }
 
 const NONROOT = "run-as-nonroot";

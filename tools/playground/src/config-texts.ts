@@ -1,9 +1,9 @@
-/** Converts between a plugin's configuration and the texts in its form. */
+/** Converts between a plugin's configuration and the text of its form fields. */
 import { parseYaml, toYaml } from "@gatewright/ui/yaml";
 import type { Schema } from "./messages.ts";
 import type { ConfigTexts } from "./state.ts";
 
-/** Returns the texts for a configuration. Lists of words have commas, and other values are YAML. */
+/** Formats each option for its form field: simple string lists are comma-separated, and other values are YAML. */
 export function toConfigTexts(config: object = {}): ConfigTexts {
   const isWord = (item: unknown) => typeof item === "string" && /^[^\s,[][^,]*$/.test(item);
   const toText = (value: unknown) => {

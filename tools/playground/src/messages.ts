@@ -47,7 +47,7 @@ export interface ObjectResult {
   readonly result: "allowed" | "changed" | "denied" | "error";
   /** Why no policy receives the object. */
   readonly unchecked?: string | undefined;
-  /** Whether a policy is for the object, but the webhook excludes the request. */
+  /** Whether a policy matches the object, but the webhook excludes the request. */
   readonly isExcluded?: boolean;
   /** The lines that kubectl prints. */
   readonly output: readonly string[];

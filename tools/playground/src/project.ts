@@ -2,7 +2,7 @@ import { getModule } from "./catalog.ts";
 import type { SandboxResponse } from "./messages.ts";
 import type { State } from "./state.ts";
 
-/** Removes characters that a terminal would take for keys, such as Ctrl-C. The texts can come from a stranger's link. */
+/** Strips control characters, such as Ctrl-C, because text from an untrusted link gets pasted into a terminal. */
 const toPrintable = (text: string) =>
   `${text
     .replaceAll("\t", "  ")
@@ -31,8 +31,9 @@ export function describeProject(state: State, { configFile = "", plugin }: Sandb
     options.push("--objects existing.yaml");
   }
   if (/^[a-z0-9][a-z0-9-]*$/.test(state.namespace)) options.push(`-n ${state.namespace}`);
-  let end = "END";
-  while (written.some(({ text }) => text.includes(end))) end += Math.floor(Math.random() * 10);
+  // Pick a heredoc delimiter that none of the files contains.
+  let delimiter = "END";
+  while (written.some(({ text }) => text.includes(delimiter))) delimiter += Math.floor(Math.random() * 10);
   const template = plugin ? "validate --resource apps/v1/deployments" : "policies";
   const packages = Object.keys(state.policies).map((name) => getModule(name).split("/", 2).join("/"));
   const command = [
@@ -43,9 +44,9 @@ export function describeProject(state: State, { configFile = "", plugin }: Sandb
     `npm create gatewright@latest my-policies -- --template ${template} &&`,
     "cd my-policies && {",
     */
-    // The page writes YAML, and a project has only one configuration.
+    // Remove the template's configuration file, because gatewright.yaml replaces it.
     ...(plugin ? ["rm gatewright.config.ts"] : []),
-    ...written.map(({ path, text }) => `cat > ${path} <<'${end}'\n${text}${end}`),
+    ...written.map(({ path, text }) => `cat > ${path} <<'${delimiter}'\n${text}${delimiter}`),
     `} && ${["npm install", ...new Set(packages.map(toSpec))].join(" ")} &&`,
     `npx gatewright review samples/playground.yaml ${options.join(" ")}\n`,
   ].join("\n");

@@ -1,13 +1,13 @@
-/** The input of the playground, and its form in a link. */
+/** The input of the playground, and how it's encoded in a link. */
 
-/** The texts in the form of a plugin's configuration, by property. */
+/** The text of each field in a plugin's configuration form, by property. */
 export type ConfigTexts = Readonly<Record<string, string>>;
 
 /** Everything that the user has entered. The page keeps texts, and only the worker parses them. */
 export interface State {
   readonly manifest: string;
   readonly command: "apply" | "delete";
-  /** The namespace of objects that name none. */
+  /** The namespace for objects that don't specify one. */
   readonly namespace: string;
   /** Empty for an administrator. */
   readonly user: string;
@@ -90,7 +90,7 @@ const isObject = (value: unknown): value is Record<string, unknown> => typeof va
 const isTexts = (value: unknown) => isObject(value) && Object.values(value).every((item) => typeof item === "string");
 
 /**
- * Parses the value of `state` in a link. Anybody can have written it.
+ * Parses and validates the `state` value of a link, which is untrusted input.
  *
  * @throws Error if the value is too long, or is not a state
  */

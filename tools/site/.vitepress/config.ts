@@ -26,7 +26,7 @@ export default defineConfig({
     config: (md) => adaptMarkdown(md, pages),
   },
   transformPageData({ relativePath, frontmatter }) {
-    // The playground and source files need the width.
+    // Hide the outline on pages that need the full width for the playground or for source code.
     const isWide = /^(policies|recipes)\/(?!index)|run-as-nonroot|^start\.md|^docs\/(tutorial|guides)/.test(
       relativePath,
     );
@@ -51,20 +51,21 @@ export default defineConfig({
         // VitePress sends the text of these functions to the browser, so they cannot use other variables.
         miniSearch: {
           options: {
-            // A name such as GW_CLUSTER is one word, and its parts are also words.
+            // Index a name such as GW_CLUSTER both as a whole and by its parts.
             tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/\w+_\w+/g) ?? [])],
           },
           searchOptions: {
-            // Common words would otherwise rank every heading that contains them.
+            // Drop stop words, which would match every heading that contains them.
             processTerm: (term: string) =>
               /^(?:an?|and|by|do|for|from|how|i|in|is|my|of|on|or|the|to|vs|with)$/i.test(term)
                 ? null
                 : term.toLowerCase(),
             boostDocument: (id: string, term: string) => {
               // The page of an error or an alert only comes first in a search for its name.
-              if (/\/(errors|alerts)\//.test(id))
+              if (/\/(errors|alerts)\//.test(id)) {
                 return id.endsWith(`#${term}`) && /^(gw_|gatewright)/.test(term) ? 4 : 0.7;
-              // The generated reference has many short sections, which would hide the guides.
+              }
+              // Demote the generated reference, whose many short sections would outrank the guides.
               return /(?<!\/docs)\/reference\//.test(id) ? 0.4 : 1;
             },
           },

@@ -29,7 +29,7 @@ function getPolicy(source: string): string | undefined {
   return /^packages\/policies\/docs\/(.*)\.md$/.exec(source)?.[1];
 }
 
-/** Inserts the playground before the first section. */
+/** Inserts the playground before the first section, or at the end if there is none. */
 function addPlayground(markdown: string, policy: string): string {
   const section = `## Try it\n\n${toBlock("playground", `policy=${policy}`)}`;
   return markdown.replace(/^(?=## )|(?![^])/m, `\n${section}\n\n`);
@@ -49,7 +49,7 @@ function addRecipe(markdown: string, source: string): string {
 /** Returns the text of the first heading. */
 export const getTitle = ({ markdown }: Page) => /^# (.*)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
 
-function listRecipes(pages: Page[]): Page {
+function createRecipeIndex(pages: Page[]): Page {
   const links = pages
     .filter(({ route }) => route.startsWith("recipes/"))
     .map((page) => `- [${getTitle(page)}](src/${posix.basename(page.source)})`);
@@ -73,5 +73,5 @@ export function readDocuments(): Page[] {
       if (route.startsWith("recipes/")) markdown = addRecipe(markdown, source);
       return { route, source, markdown };
     });
-  return [...pages, listRecipes(pages)];
+  return [...pages, createRecipeIndex(pages)];
 }

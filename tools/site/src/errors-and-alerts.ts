@@ -28,7 +28,7 @@ function findEntries(documents: Page[], name: string) {
       [...page.markdown.matchAll(section), ...page.markdown.matchAll(row)].map(([, name = "", text = ""]) => {
         const file = posix.basename(page.source);
         const linked = text.trim().replaceAll("](#", `](${file}#`);
-        // A cell of a table has no period at its end.
+        // Add the final period that table cells omit.
         const sentences = linked.replace(/(?<![.:]|```)$/, ".");
         return {
           name,

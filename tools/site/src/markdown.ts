@@ -13,13 +13,20 @@ function renderPlayground(language: string, fragment: string): string {
     : `<p><a class="open-playground" target="_self" href="${BASE}playground/${hash}">Open in the playground</a></p>`;
 }
 
-/** Returns whether a block has commands or their output. A picture, with arrows or lines, must keep its shape. */
+/** Returns whether a block has commands or their output. Diagrams with arrows or lines must not wrap. */
 function shouldWrap(language: string, content: string): boolean {
   if (language === "text") return !/[←-⇿─-◿]|-->|\+--/.test(content);
   return language === "console" || language === "sh";
 }
 
 export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
+  rewriteLinks(md, pages);
+  customizeFences(md);
+  escapeInterpolation(md);
+}
+
+/** Resolves links and images relative to each page's source file in the repository. */
+function rewriteLinks(md: MarkdownRenderer, pages: Page[]): void {
   // Pages of errors and alerts share their source with a document, which comes first.
   const findPage = (file: string) =>
     pages.find(({ source }) => source === file || source === posix.join(file, "README.md"));
@@ -46,7 +53,7 @@ export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
         const url = toUrl(token.attrGet("href")!, page);
         if (url !== undefined) token.attrSet("href", url);
         else {
-          // Only the link's text remains.
+          // There is nothing to link to, so keep only the text.
           token.type = "text";
           inline.slice(index).find(({ type }) => type === "link_close")!.type = "text";
         }
@@ -56,7 +63,10 @@ export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
       token.attrSet("src", posix.relative(posix.dirname(env.path), image));
     }
   });
+}
 
+/** Renders the playground blocks, and marks the code blocks whose lines may wrap. */
+function customizeFences(md: MarkdownRenderer): void {
   const { rules } = md.renderer;
   const renderFence = rules.fence!;
   rules.fence = (tokens, index, ...rest) => {
@@ -65,8 +75,11 @@ export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
     const html = renderFence(tokens, index, ...rest);
     return shouldWrap(info, content) ? html.replace('class="', 'class="wrap ') : html;
   };
+}
 
-  // Vue would evaluate the text in double braces.
+/** Escapes `{{`, which Vue would otherwise evaluate. */
+function escapeInterpolation(md: MarkdownRenderer): void {
+  const { rules } = md.renderer;
   for (const name of ["text", "code_inline"]) {
     const render = rules[name]!;
     rules[name] = (...args) => render(...args).replaceAll("{{", "{&#123;");

@@ -6,7 +6,7 @@ import { type Page, ROOT, read, runGatewright, toBlock } from "./page.ts";
 
 /** Returns the help of a command and of all its subcommands. */
 function describeCommand(words: string[]): string[] {
-  // The site shows only commands that a test runs, and no test runs the examples.
+  // Strip the examples, because they aren't tested and the site shows only tested commands.
   const help = runGatewright(...words, "--help").replace(/^Examples:\n(?: .*\n)+/m, "");
   const lists = help.match(/^(?:Commands|\d\. .*):\n(?: .*\n)+/gm)?.join("") ?? "";
   const names = lists.match(/(?<=^ {2})(?!help )[a-z-]+/gm) ?? [];
@@ -85,7 +85,7 @@ export async function createApiPages(
     expandParameters: true,
     sanitizeComments: true,
     useHTMLAnchors: true,
-    // TypeDoc and VitePress number equal headings differently.
+    // Keep TypeDoc's anchors apart from those of VitePress, which numbers duplicate headings differently.
     anchorPrefix: "api-",
     parametersFormat: "table",
   };
@@ -109,7 +109,7 @@ export async function createApiPages(
   });
   const project = await app.convert();
   if (project === undefined) throw new Error("TypeDoc failed. See its errors above.");
-  // TypeDoc names a module by its path.
+  // TypeDoc names each module after its path, so rename it to its import specifier.
   const specifiers = new Map(
     entries.map(({ types, specifier }) => [types.replace(/(?:\/index)?\.d\.ts$/, ""), specifier]),
   );

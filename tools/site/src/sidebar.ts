@@ -4,20 +4,20 @@ import { getTitle } from "./documents.ts";
 import { type Page, read } from "./page.ts";
 
 /** The groups in their order. A page that `docs/README.md` does not list belongs to the first group that matches. */
-const GROUPS: [text: string, routes?: RegExp][] = [
-  ["Start", /^docs\/index$/],
-  ["Guides"],
-  ["Deploy and operate"],
-  ["Reference"],
-  ["Recipes", /^recipes\//],
-  ["Examples", /^examples\//],
-  ["Reference plugins", /^packages\/plugin-/],
-  ["Built-in policies", /^policies\//],
-  ["Packages", /^(packages|tools)\//],
-  ["API", /^reference\//],
-  ["Error codes", /^errors\//],
-  ["Alerts", /^alerts\//],
-  ["Project", /^code_of_conduct$/],
+const GROUPS: { name: string; routes?: RegExp }[] = [
+  { name: "Start", routes: /^docs\/index$/ },
+  { name: "Guides" },
+  { name: "Deploy and operate" },
+  { name: "Reference" },
+  { name: "Recipes", routes: /^recipes\// },
+  { name: "Examples", routes: /^examples\// },
+  { name: "Reference plugins", routes: /^packages\/plugin-/ },
+  { name: "Built-in policies", routes: /^policies\// },
+  { name: "Packages", routes: /^(packages|tools)\// },
+  { name: "API", routes: /^reference\// },
+  { name: "Error codes", routes: /^errors\// },
+  { name: "Alerts", routes: /^alerts\// },
+  { name: "Project", routes: /^code_of_conduct$/ },
 ];
 
 /** The names of the pages that begin a group, by route. */
@@ -51,12 +51,12 @@ export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
     .filter((page) => !listed.some(({ route }) => route === page.route))
     .toSorted((a, b) => getRank(a) - getRank(b) || getName(a).localeCompare(getName(b), "en"))
     .map((page) => ({
-      group: GROUPS.find(([, routes]) => routes?.test(page.route))?.[0],
+      group: GROUPS.find(({ routes }) => routes?.test(page.route))?.name,
       text: getName(page),
       route: page.route,
     }));
   const groups = Map.groupBy([...listed, ...others], ({ group }) => group);
-  return GROUPS.map(([name]) => ({
+  return GROUPS.map(({ name }) => ({
     text: name,
     collapsed: name !== "Start" && name !== "Guides",
     items: (groups.get(name) ?? []).map(({ text, route }) => ({ text, link: `/${route.replace(/index$/, "")}` })),

@@ -40,7 +40,7 @@ const theme = EditorView.theme({
   ".cm-gutters": { border: "0", background: "none", color: "var(--muted)" },
   ".cm-lineNumbers .cm-gutterElement": { minWidth: "36px", paddingRight: "8px" },
   ".cm-content": { padding: "10px 0" },
-  // The selection is behind the lines, so the colors are transparent.
+  // Use translucent colors, because the selection is drawn behind the lines.
   ".warning": { background: "rgb(245 160 40 / 0.14)", boxShadow: "inset 3px 0 var(--error)" },
   ".denial": { background: "rgb(255 60 80 / 0.1)", boxShadow: "inset 3px 0 var(--denied)" },
 });
@@ -68,7 +68,7 @@ export function createEditor(parent: HTMLElement, { text, label, language, onCha
       const first = view.state.field(marks).iter();
       if (hasScrolled || first.value === null) return;
       hasScrolled = true;
-      // In a small editor, the first marked line would be out of sight.
+      // Scroll to the first mark once, because a small editor might not show it.
       const effects = EditorView.scrollIntoView(first.from, { y: "nearest", yMargin: 60 });
       if (!view.hasFocus) view.dispatch({ effects });
     },

@@ -34,24 +34,30 @@ function Field({ name, schema, isRequired, text, onChange }: FieldProps) {
     spellcheck: false,
     onInput: (event: Event) => onChange((event.target as HTMLInputElement).value),
   };
-  const hints = [isRequired && "required", isYaml ? "YAML" : type === "array" && "with commas"];
-  return (
-    <div class="form-field">
-      <label for={id}>
-        {name} <small>{hints.filter(Boolean).join(", ")}</small>
-      </label>
-      {choices ? (
+  const renderControl = () => {
+    if (choices) {
+      return (
         <select {...common}>
           <option value="">{placeholder ? `default: ${placeholder}` : "not set"}</option>
           {choices.map((choice) => (
             <option value={format(choice)}>{format(choice)}</option>
           ))}
         </select>
-      ) : isYaml ? (
-        <textarea {...common} placeholder={placeholder} rows={Math.min(12, text.split("\n").length + 1)} />
-      ) : (
-        <input {...common} placeholder={placeholder} autocapitalize="off" />
-      )}
+      );
+    }
+    if (!isYaml) return <input {...common} placeholder={placeholder} autocapitalize="off" />;
+    return <textarea {...common} placeholder={placeholder} rows={Math.min(12, text.split("\n").length + 1)} />;
+  };
+  const hints: string[] = [];
+  if (isRequired) hints.push("required");
+  if (isYaml) hints.push("YAML");
+  else if (type === "array") hints.push("with commas");
+  return (
+    <div class="form-field">
+      <label for={id}>
+        {name} <small>{hints.join(", ")}</small>
+      </label>
+      {renderControl()}
       <small id={`${id}-help`}>{formatCode(description)}</small>
     </div>
   );
@@ -132,9 +138,9 @@ export function Policies({
 }
 
 const REQUEST_FIELDS = [
-  ["namespace", "Namespace", { default: "default" }],
-  ["user", "User", { default: "kubernetes-admin" }],
-  ["groups", "Groups", { type: "array" }],
+  { key: "namespace", name: "Namespace", schema: { default: "default" } },
+  { key: "user", name: "User", schema: { default: "kubernetes-admin" } },
+  { key: "groups", name: "Groups", schema: { type: "array" } },
 ] as const;
 
 /** The parts of a request that are not in the manifest. */
@@ -151,7 +157,7 @@ export function RequestForm({ state, change }: StateProps) {
           <option value="delete">kubectl delete</option>
         </select>
       </label>
-      {REQUEST_FIELDS.map(([key, name, schema]) => (
+      {REQUEST_FIELDS.map(({ key, name, schema }) => (
         <Field name={name} schema={schema} text={state[key]} onChange={(text) => change({ [key]: text })} />
       ))}
       <label class="switch">

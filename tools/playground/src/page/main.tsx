@@ -1,7 +1,7 @@
 import { render } from "preact";
 import { App } from "./app.tsx";
 import { openLink } from "./open-link.ts";
-import { createSandbox } from "./sandbox.ts";
+import { Sandbox } from "./sandbox.ts";
 
 const isEmbedded = new URLSearchParams(location.search).has("embed");
 
@@ -15,16 +15,16 @@ function followParentTheme(): void {
   update();
 }
 
-const sandbox = createSandbox();
-let shown = 0;
+const sandbox = new Sandbox();
+let appKey = 0;
 
 async function show(): Promise<void> {
   const { hash } = location;
   const opened = await openLink(hash);
   if (hash !== location.hash) return;
   sandbox.reset();
-  // With a new key, nothing remains of the previous link, such as the user's consent.
-  render(<App key={++shown} opened={opened} sandbox={sandbox} isEmbedded={isEmbedded} />, document.body);
+  // A new key remounts the app, so that no state, such as the user's consent, carries over from the previous link.
+  render(<App key={++appKey} opened={opened} sandbox={sandbox} isEmbedded={isEmbedded} />, document.body);
 }
 
 if (isEmbedded) followParentTheme();

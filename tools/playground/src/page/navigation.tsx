@@ -36,8 +36,8 @@ export function Tabs({ tabs, selected, onSelect }: TabsProps) {
     <div class="tabs" role="tablist" aria-label="Input" onKeyDown={onKeyDown}>
       {tabs.map((tab) => (
         <button
-          type={"button"}
-          role={"tab"}
+          type="button"
+          role="tab"
           id={`tab-${tab}`}
           aria-controls={`panel-${tab}`}
           aria-selected={tab === selected}
@@ -47,6 +47,15 @@ export function Tabs({ tabs, selected, onSelect }: TabsProps) {
           {TABS[tab]}
         </button>
       ))}
+    </div>
+  );
+}
+
+/** Hides an inactive panel instead of unmounting it, so that its editor keeps its state. */
+export function TabPanel({ tab, selected, children }: { tab: Tab; selected: Tab; children: ComponentChildren }) {
+  return (
+    <div role="tabpanel" id={`panel-${tab}`} aria-labelledby={`tab-${tab}`} hidden={tab !== selected}>
+      {children}
     </div>
   );
 }

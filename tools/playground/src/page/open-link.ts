@@ -7,8 +7,8 @@ import { initialState, parseState, type State, toFragment } from "../state.ts";
 /** The content of a link. */
 export interface Opened {
   readonly state: State;
-  /** Whether a stranger can have written `state.code`. Such code runs only after the user agrees. */
-  readonly isForeign: boolean;
+  /** Whether someone else may have written `state.code`. Such code runs only after the user agrees. */
+  readonly isUntrusted: boolean;
   /** The key of an example, such as `no-latest-tag/0`. */
   readonly example?: string;
   readonly problem?: string;
@@ -32,14 +32,14 @@ export const getLink = (state: State) => `${location.origin}${location.pathname}
  * Writes the state into the address bar, so that a reload and "Back" restore it. The history entry also records the
  * user's consent, because a link cannot set `history.state`.
  */
-export function saveDraft(state: State, isForeign: boolean): void {
-  history.replaceState(isForeign ? null : { ownCode: state.code }, "", getLink(state));
+export function saveDraft(state: State, isUntrusted: boolean): void {
+  history.replaceState(isUntrusted ? null : { ownCode: state.code }, "", getLink(state));
 }
 
 /** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
 export async function openLink(hash: string): Promise<Opened> {
   const [, key, value = ""] = /^#(policy|recipe|state)=(.*)/.exec(hash) ?? [];
-  const initial = { state: initialState, isForeign: false, response: initialResponse };
+  const initial = { state: initialState, isUntrusted: false, response: initialResponse };
   if (key === undefined) return initial;
   try {
     if (key === "state") {
@@ -51,7 +51,7 @@ export async function openLink(hash: string): Promise<Opened> {
         state.code === history.state?.ownCode ||
         state.code === initialState.code ||
         (await loadRecipes()).some((recipe) => recipe.state.code === state.code);
-      return { state, isForeign: !isTrusted };
+      return { state, isUntrusted: !isTrusted };
     }
     const entry = (key === "policy" ? catalog : await loadRecipes()).find(({ name }) => name === value);
     if (entry === undefined) {
@@ -62,7 +62,7 @@ export async function openLink(hash: string): Promise<Opened> {
     }
     const state = { ...initialState, ...getExample(entry, 0) };
     const response = key === "policy" ? await loadResponse(value) : undefined;
-    return { state, isForeign: false, example: `${value}/0`, response };
+    return { state, isUntrusted: false, example: `${value}/0`, response };
   } catch {
     return {
       ...initial,

@@ -6,13 +6,17 @@ import { DocsLink } from "./navigation.tsx";
 /** Moves the cursor to a line of an editor. */
 export type GoTo = (source: Issue["source"], line: number) => void;
 
-const SOURCES = {
+const ISSUE_SUMMARIES = {
   manifest: "The manifest has an error",
   existing: "The existing objects have an error",
   code: "The plugin has an error",
   config: "The configuration has an error",
   review: "The review failed",
 };
+
+const EDITOR_NAMES: Partial<Record<Issue["source"], string>> = { code: "plugin", existing: "existing objects" };
+
+const MAX_ISSUES = 20;
 
 /** Counts warnings, and findings that are not enforced. */
 const countWarnings = (objects: readonly ObjectResult[]) =>
@@ -23,7 +27,7 @@ const getName = ({ result, unchecked }: ObjectResult) => (unchecked ? "Not check
 
 /** Returns the result in a few words, such as `2 denied, 1 allowed`. */
 export function summarize({ issues: [issue], objects }: SandboxResponse): string {
-  if (issue !== undefined) return SOURCES[issue.source];
+  if (issue !== undefined) return ISSUE_SUMMARIES[issue.source];
   const [first] = objects;
   if (first === undefined) return "The manifest is empty";
   const count = countWarnings(objects);
@@ -34,8 +38,8 @@ export function summarize({ issues: [issue], objects }: SandboxResponse): string
 }
 
 /**
- * The symbol for the worst result. An object without a policy does not count beside an allowed object.
- * An excluded object counts, because the user can expect that its policy applies.
+ * Shows the icon of the worst result. "Not checked" appears only if no object was checked, or if the webhook excluded
+ * an object that the user may expect a policy to cover.
  */
 export function SummaryIcon({
   response: { issues, objects },
@@ -116,12 +120,12 @@ export function Results({ response, state, goTo }: { response: SandboxResponse; 
     return (
       <>
         <ul class="findings">
-          {issues.slice(0, 20).map(({ source, message, line }) => (
+          {issues.slice(0, MAX_ISSUES).map(({ source, message, line }) => (
             <li class="error">
               <p class="message">{shorten(message)}</p>
               {line && (
                 <button type="button" class="field" onClick={() => goTo(source, line)}>
-                  Line {line} of the {{ code: "plugin", existing: "existing objects" }[source as string] ?? source}
+                  Line {line} of the {EDITOR_NAMES[source] ?? source}
                 </button>
               )}
             </li>

@@ -1,11 +1,11 @@
-/** Sends the state to the worker in `sandbox.html`, and ends the worker if it takes too long. */
+/** Sends the state to the worker in `sandbox.html`, and terminates the worker if it takes too long. */
 import { type SandboxResponse, NEEDS_LIBRARIES, type SandboxRequest } from "../messages.ts";
 import type { State } from "../state.ts";
 
 const LIMIT_SECONDS = 5;
-/** After this time, a newer review ends an older one. So a fix for an infinite loop need not wait for the limit. */
+/** After this long, a newer review cancels the running one, so that fixing an infinite loop takes effect quickly. */
 const REPLACE_AFTER_MS = 1000;
-/** A longer response would block the page. */
+/** Longer responses are rejected, because they would freeze the page. */
 const MAX_RESPONSE_LENGTH = 1_000_000;
 
 const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an infinite loop or very large input.`;
@@ -15,81 +15,83 @@ function toFailure(message: string): SandboxResponse {
   return { issues: [{ source: "review", message }], objects: [], notes: [] };
 }
 
-export interface Sandbox {
-  /** Reviews the state. Skips the states that are replaced before their review begins. */
-  review(state: State, onResponse: (response: SandboxResponse) => void): void;
-  /** Ends the worker, and with it everything that a plugin has changed or started. */
-  reset(): void;
-}
+export class Sandbox {
+  readonly #frame = document.createElement("iframe");
+  readonly #loaded = new Promise((resolve) => this.#frame.addEventListener("load", resolve));
+  #queued: { state: State; onResponse: (response: SandboxResponse) => void } | undefined;
+  #isBusy = false;
+  #stopWorker: (() => void) | undefined;
 
-export function createSandbox(): Sandbox {
-  const frame = document.createElement("iframe");
-  frame.setAttribute("sandbox", "allow-scripts");
-  Object.assign(frame, { src: "sandbox.html", hidden: true });
-  const loaded = new Promise((resolve) => frame.addEventListener("load", resolve));
-  document.head.append(frame);
-  let next: Parameters<Sandbox["review"]> | undefined;
-  let isBusy = false;
-  let reset: (() => void) | undefined;
+  constructor() {
+    this.#frame.setAttribute("sandbox", "allow-scripts");
+    this.#frame.src = "sandbox.html";
+    this.#frame.hidden = true;
+    document.head.append(this.#frame);
+  }
 
-  /** Returns undefined if a newer review or a reset has ended this review. */
-  function ask(request: SandboxRequest) {
+  /** Queues a review, replacing any that hasn't started yet. */
+  review(state: State, onResponse: (response: SandboxResponse) => void): void {
+    this.#queued = { state, onResponse };
+    if (!this.#isBusy) void this.#drainQueue();
+  }
+
+  /** Terminates the worker, and with it everything that a plugin has changed or started. */
+  reset(): void {
+    this.#stopWorker?.();
+  }
+
+  /** Resolves to undefined if a newer review or a reset cancels the request. */
+  #send(request: SandboxRequest) {
     const { promise, resolve } = Promise.withResolvers<ReturnType<typeof parse> | undefined>();
     const { port1, port2 } = new MessageChannel();
-    const began = performance.now();
+    const startedAt = performance.now();
     const stop = (response?: SandboxResponse) => {
-      frame.contentWindow?.postMessage("stop", "*");
+      this.#frame.contentWindow?.postMessage("stop", "*");
       resolve(response);
     };
-    reset = stop;
+    this.#stopWorker = stop;
     const timer = setInterval(() => {
-      const elapsed = performance.now() - began;
-      if (next !== undefined && elapsed > REPLACE_AFTER_MS) stop();
+      const elapsed = performance.now() - startedAt;
+      if (this.#queued !== undefined && elapsed > REPLACE_AFTER_MS) stop();
       else if (elapsed > LIMIT_SECONDS * 1000) stop(toFailure(TOO_SLOW));
     }, 100);
     port1.addEventListener("message", ({ data }) => resolve(parse(data)), { once: true });
     port1.start();
-    frame.contentWindow?.postMessage(request, "*", [port2]);
+    this.#frame.contentWindow?.postMessage(request, "*", [port2]);
     return promise.finally(() => {
       clearInterval(timer);
       port1.close();
     });
   }
 
-  async function review(state: State): Promise<SandboxResponse | undefined> {
-    const first = await ask({ state });
+  async #runReview(state: State): Promise<SandboxResponse | undefined> {
+    const first = await this.#send({ state });
     if (first !== NEEDS_LIBRARIES) return first;
     const libraries = await import("bundled:libraries").catch(() => undefined);
     if (libraries === undefined) {
       return toFailure("Part of the page failed to load. Check your connection and reload.");
     }
-    if (next !== undefined) return undefined;
-    const second = await ask({ state, libraries: libraries.default });
+    if (this.#queued !== undefined) return undefined;
+    const second = await this.#send({ state, libraries: libraries.default });
     return second === NEEDS_LIBRARIES ? toFailure(DAMAGED) : second;
   }
 
-  async function work(): Promise<void> {
-    isBusy = true;
-    await loaded;
-    while (next !== undefined) {
-      const [state, onResponse] = next;
-      next = undefined;
-      const response = await review(state);
+  async #drainQueue(): Promise<void> {
+    this.#isBusy = true;
+    await this.#loaded;
+    while (this.#queued !== undefined) {
+      const { state, onResponse } = this.#queued;
+      this.#queued = undefined;
+      const response = await this.#runReview(state);
       if (response !== undefined) onResponse(response);
     }
-    isBusy = false;
+    this.#isBusy = false;
   }
-
-  return {
-    review(...args) {
-      next = args;
-      if (!isBusy) void work();
-    },
-    reset: () => reset?.(),
-  };
 }
 
-/** A plugin can forge the response. As JSON, the response cannot contain objects that Preact renders as elements. */
+/**
+ * Accepts only JSON text. A plugin can forge the response, but JSON can't hold objects that Preact renders as elements.
+ */
 function parse(data: unknown): SandboxResponse | typeof NEEDS_LIBRARIES {
   if (data === NEEDS_LIBRARIES) return data;
   if (typeof data !== "string") return toFailure(DAMAGED);

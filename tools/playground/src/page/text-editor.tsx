@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { createEditor, EditorOptions, Mark } from "./editor.ts";
 
 interface TextEditorProps extends EditorOptions {
-  /** Whether the editor may load. Before, the text is shown without colors. */
+  /** Whether the editor may load. Until then, the text is shown without highlighting. */
   readonly mayLoad: boolean;
   readonly marks: readonly Mark[];
   /** The line that gets the cursor. A new object moves the cursor again. */
@@ -11,7 +11,7 @@ interface TextEditorProps extends EditorOptions {
 
 export function TextEditor(props: TextEditorProps) {
   const { text, mayLoad, marks, target } = props;
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const latest = useRef(props);
   latest.current = props;
   const [editor, setEditor] = useState<ReturnType<typeof createEditor>>();
@@ -19,16 +19,16 @@ export function TextEditor(props: TextEditorProps) {
     if (!mayLoad) return;
     void import("./editor.ts").then(({ createEditor }) => {
       const onChange = (changed: string) => latest.current.onChange(changed);
-      if (place.current) setEditor(createEditor(place.current, { ...latest.current, onChange }));
+      if (container.current) setEditor(createEditor(container.current, { ...latest.current, onChange }));
     });
   }, [mayLoad]);
   useEffect(() => () => editor?.destroy(), [editor]);
-  // A later effect could replace a newer keystroke with this text.
+  // Use a layout effect, because a deferred one could overwrite a newer keystroke with stale text.
   useLayoutEffect(() => editor?.setText(text), [editor, text]);
   useEffect(() => editor?.setMarks(marks), [editor, marks]);
   useEffect(() => target && editor?.focusLine(target.line), [editor, target]);
   return (
-    <div class="editor" ref={place}>
+    <div class="editor" ref={container}>
       {editor === undefined && <pre>{text}</pre>}
     </div>
   );

@@ -1,6 +1,7 @@
 /** The script of `sandbox.html`. It passes each request to a worker, and ends the worker when the page says "stop". */
 
-// Only the attribute `sandbox` hides the storage of the site's origin. Another site could embed this file without it.
+// Run only with the opaque origin of a sandboxed iframe. Another site could embed this file without `sandbox`, which
+// would give plugins access to our origin's storage.
 if (origin === "null") {
   const source = document.getElementById("worker")?.textContent ?? "";
   const url = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
@@ -10,6 +11,9 @@ if (origin === "null") {
     if (data === "stop") {
       worker?.terminate();
       worker = undefined;
-    } else (worker ??= new Worker(url)).postMessage(data, [...ports]);
+    } else {
+      worker ??= new Worker(url);
+      worker.postMessage(data, [...ports]);
+    }
   });
 }

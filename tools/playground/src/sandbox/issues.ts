@@ -14,7 +14,7 @@ export function findCodeLine(error: unknown): number | undefined {
   return cause === undefined ? undefined : findCodeLine(cause);
 }
 
-/** Returns the last line with a text that a message quotes, such as a wrong resource. For errors without a position. */
+/** Guesses the line of an error that has no position, by searching the code for a string that the message quotes. */
 function findQuotedLine(message: string, code: string): number | undefined {
   const lines = code.split("\n");
   const quotes = message.replace(/^plugin ".*?"/, "").matchAll(/["']([^"']+)["']/g);
@@ -25,7 +25,7 @@ function findQuotedLine(message: string, code: string): number | undefined {
 
 export const getMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
-/** The input that the worker reads when an error occurs. */
+/** The input that an error is traced back to. */
 export interface Input {
   readonly code?: string;
   /** The names of the webhook's plugins. */

@@ -1,4 +1,4 @@
-/** The review of the worker, for the build. Its responses are in a page before any script has run. */
+/** Runs the worker's review at build time, so that pages can show a result before the worker has started. */
 import libraries from "bundled:libraries";
 import type { SandboxResponse } from "../messages.ts";
 import type { State } from "../state.ts";

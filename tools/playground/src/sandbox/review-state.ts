@@ -10,7 +10,7 @@ import {
   indexClusterObjects,
   type SourceObject,
 } from "@gatewright/simulator";
-import { createGivenCluster } from "@gatewright/simulator/cluster";
+import { createGivenCluster, type GivenCluster } from "@gatewright/simulator/cluster";
 import { getPath } from "@gatewright/simulator/unstructured";
 import {
   createSubjects,
@@ -25,11 +25,20 @@ import { parseConfig } from "../config-texts.ts";
 import type { SandboxResponse, Issue, ObjectResult, Schema } from "../messages.ts";
 import { type ConfigTexts, type State, WEBHOOK } from "../state.ts";
 import { getMessage, toIssues } from "./issues.ts";
-import { importPlugin, INSTALLATION, startPlugins, hasPodValidator } from "./start-plugins.ts";
+import { importPlugin, INSTALLATION, type PluginFactory, startPlugins, hasPodValidator } from "./start-plugins.ts";
 import { toResult } from "./to-result.ts";
 
-/** The page stays fast with this number of results. */
+/** Limits the number of results, to keep the page responsive. */
 const MAX_OBJECTS = 200;
+
+type StartedPlugins = Awaited<ReturnType<typeof startPlugins>>;
+
+interface ReviewContext {
+  readonly state: State;
+  readonly cluster: GivenCluster;
+  /** Collects the reasons why a real cluster could respond differently. */
+  readonly notes: Set<string>;
+}
 
 export async function reviewState(state: State): Promise<SandboxResponse> {
   const issues: Issue[] = [];
@@ -44,13 +53,36 @@ export async function reviewState(state: State): Promise<SandboxResponse> {
   };
   const sources = await attempt("manifest", () => parseObjects(state.manifest));
   const existing = await attempt("existing", () => parseObjects(state.existing));
-  const own = state.runsCode ? await attempt("code", () => importPlugin(state.code)) : undefined;
-  const plugin = own && (await attempt("code", () => ({ name: own().name, schema: getSchema(own()) })));
+  const userPlugin = state.runsCode ? await attempt("code", () => importPlugin(state.code)) : undefined;
+  const plugin =
+    userPlugin && (await attempt("code", () => ({ name: userPlugin().name, schema: getSchema(userPlugin()) })));
 
-  const { namespace: home, name } = INSTALLATION;
-  const cluster = createGivenCluster(`system:serviceaccount:${home}:${name}`, home, true);
+  const { namespace, name } = INSTALLATION;
+  const cluster = createGivenCluster(`system:serviceaccount:${namespace}:${name}`, namespace, true);
   const notes = new Set<string>();
-  const connection: ClusterConnection = {
+  const context = { state, cluster, notes };
+  const started = await attempt("config", async () => {
+    const { settings, entries } = parseWebhook(state, userPlugin);
+    const plugins = entries.map((entry) => entry.plugin);
+    names.push(...plugins.map(({ name }) => name));
+    // Drop the page's default setting if no plugin validates Pods, because a server would reject it.
+    if (settings["podTemplates"] === "deny" && !(await hasPodValidator(plugins))) delete settings["podTemplates"];
+    const configFile = toConfigFile(settings, entries);
+    return { configFile, ...(await startPlugins({ ...settings, plugins }, createConnection(context))) };
+  });
+  const common = { issues, ...(plugin && { plugin }) };
+  if (!sources || !existing || !started || issues.length > 0) {
+    return { ...common, objects: [], notes: [] };
+  }
+
+  const objects = await reviewObjects(context, started, { sources, existing });
+  addPluginNotes(notes, started.plugins);
+  return { ...common, objects, notes: [...notes], configFile: started.configFile };
+}
+
+/** Connects to the simulated cluster, but answers permission checks as set in the Cluster tab. */
+function createConnection({ state, cluster, notes }: ReviewContext): ClusterConnection {
+  return {
     ...cluster.connection,
     async create(resource, object, options) {
       if (resource !== ACCESS_REVIEWS) return cluster.connection.create(resource, object, options);
@@ -60,41 +92,43 @@ export async function reviewState(state: State): Promise<SandboxResponse> {
       return { ...object, status: { allowed: state.can } };
     },
   };
-  const started = await attempt("config", async () => {
-    const settings = parseYaml(state.webhook) ?? {};
-    if (!isRecord(settings)) throw new Error("The webhook settings must be a YAML map.");
-    const entries = Object.entries(state.policies).map(([name, texts]) =>
-      configure(getModule(name), policies[name] as (config?: object) => Plugin, texts),
-    );
-    if (own) entries.push(configure(`my-policies/${own().name}`, own, state.config));
-    const plugins = entries.map((entry) => entry.plugin);
-    names.push(...plugins.map(({ name }) => name));
-    const listed = entries.map(({ module, config }) => ({ plugin: module, config }));
-    // The page starts with this setting, but a server rejects it without a plugin for Pods.
-    if (settings["podTemplates"] === "deny" && !(await hasPodValidator(plugins))) delete settings["podTemplates"];
-    const configFile = toYaml({
-      apiVersion: "gatewright.dev/v1",
-      kind: "Configuration",
-      cluster: {},
-      metrics: { port: 9090 },
-      tls: { secret: {} },
-      registration: {},
-      webhooks: { [WEBHOOK]: { ...settings, plugins: listed } },
-    });
-    return { configFile, ...(await startPlugins({ ...settings, plugins }, connection)) };
-  });
-  const common = { issues, ...(plugin && { plugin }) };
-  if (!sources || !existing || !started || issues.length > 0) {
-    return { ...common, objects: [], notes: [] };
-  }
+}
 
-  const { plugins, reviewers, interceptors, configFile } = started;
+function parseWebhook(state: State, userPlugin: PluginFactory | undefined) {
+  const settings = parseYaml(state.webhook) ?? {};
+  if (!isRecord(settings)) throw new Error("The webhook settings must be a YAML map.");
+  const entries = Object.entries(state.policies).map(([name, texts]) =>
+    configure(getModule(name), policies[name] as PluginFactory, texts),
+  );
+  if (userPlugin) entries.push(configure(`my-policies/${userPlugin().name}`, userPlugin, state.config));
+  return { settings, entries };
+}
+
+function toConfigFile(settings: object, entries: readonly ReturnType<typeof configure>[]): string {
+  const listed = entries.map(({ module, config }) => ({ plugin: module, config }));
+  return toYaml({
+    apiVersion: "gatewright.dev/v1",
+    kind: "Configuration",
+    cluster: {},
+    metrics: { port: 9090 },
+    tls: { secret: {} },
+    registration: {},
+    webhooks: { [WEBHOOK]: { ...settings, plugins: listed } },
+  });
+}
+
+/** Returns a result for each object, in the order of the manifest. */
+async function reviewObjects(
+  { state, cluster, notes }: ReviewContext,
+  { reviewers, interceptors }: StartedPlugins,
+  { sources, existing }: Record<"sources" | "existing", SourceObject[]>,
+): Promise<ObjectResult[]> {
   if (sources.length > MAX_OBJECTS) {
     notes.add(`The page reviews only the first ${MAX_OBJECTS} objects. Use gatewright review for more.`);
   }
   const shown = sources.slice(0, MAX_OBJECTS);
   const namespace = state.namespace.trim() || "default";
-  const given = [...existing, ...addNamespace(namespace, [...existing, ...shown])];
+  const given = [...existing, ...getImplicitNamespace(namespace, [...existing, ...shown])];
   const changes = { deleted: shown, unchanged: [], old: new Map() };
   const input = state.command === "delete" ? { objects: [], changes } : { objects: shown };
   const userInfo = getUserInfo(state);
@@ -120,6 +154,10 @@ export async function reviewState(state: State): Promise<SandboxResponse> {
       };
     }
   }
+  return results;
+}
+
+function addPluginNotes(notes: Set<string>, plugins: StartedPlugins["plugins"]): void {
   for (const { name, access, connections, reconcile } of plugins) {
     if (access.reads.size > 0) {
       const resources = [...access.reads.keys()].map((key) => key.split("/").at(-1)).join(", ");
@@ -128,7 +166,6 @@ export async function reviewState(state: State): Promise<SandboxResponse> {
     if (connections.length > 0) notes.add(`${name} calls a service. On this page, each call fails.`);
     if (reconcile) notes.add(`${name} has a controller, which does not run on this page.`);
   }
-  return { ...common, objects: results, notes: [...notes], configFile };
 }
 
 /** Returns why no webhook receives a request, or the request for the Pods of a workload. */
@@ -149,7 +186,7 @@ function getSchema({ definition: { config } }: Plugin): Schema | undefined {
   return config && toJsonSchema(config);
 }
 
-function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {
+function configure(module: string, factory: PluginFactory, texts: ConfigTexts) {
   const plugin = factory();
   try {
     const config = parseConfig(texts, getSchema(plugin));
@@ -174,7 +211,7 @@ function parseObjects(text: string): SourceObject[] {
 }
 
 /** Returns the default namespace as an object, unless a document defines it. In a cluster, it would exist. */
-function addNamespace(name: string, sources: readonly SourceObject[]): SourceObject[] {
+function getImplicitNamespace(name: string, sources: readonly SourceObject[]): SourceObject[] {
   const isDefined = sources.some(
     ({ object }) => getPath(object, "kind") === "Namespace" && getPath(object, "metadata", "name") === name,
   );
@@ -182,10 +219,10 @@ function addNamespace(name: string, sources: readonly SourceObject[]): SourceObj
 }
 
 function getUserInfo({ user, groups }: State): UserInfo | undefined {
-  const own = groups.split(",").map((group) => group.trim());
-  if (user.trim() === "" && own.join("") === "") return undefined;
+  const names = groups.split(",").map((group) => group.trim());
+  if (user.trim() === "" && names.join("") === "") return undefined;
   return {
     username: user.trim() || "user",
-    groups: [...own.filter(Boolean), "system:authenticated"],
+    groups: [...names.filter(Boolean), "system:authenticated"],
   };
 }

@@ -16,11 +16,11 @@ export const INSTALLATION = {
   deployment: "gatewright",
 };
 
-type Factory = (config?: object) => core.Plugin;
+export type PluginFactory = (config?: object) => core.Plugin;
 
 /** Runs the user's TypeScript, and returns its default export. */
-export function importPlugin(code: string): Factory {
-  const exports: { default?: Factory } = {};
+export function importPlugin(code: string): PluginFactory {
+  const exports: { default?: PluginFactory } = {};
   const run = evaluate(
     `(function (exports, require) {${getLibraries().compile(code)}\n})\n//# sourceURL=${PLUGIN_FILE}`,
   ) as (exports: object, require: (name: string) => unknown) => void;
@@ -32,13 +32,13 @@ export function importPlugin(code: string): Factory {
   throw new Error("The file has no plugin. Write: export default definePlugin({ … })");
 }
 
-const nothing = () => {};
+const noop = () => {};
 const createMetric = () => ({
-  inc: nothing,
-  dec: nothing,
-  set: nothing,
-  remove: nothing,
-  observe: nothing,
+  inc: noop,
+  dec: noop,
+  set: noop,
+  remove: noop,
+  observe: noop,
 });
 const metrics = { counter: createMetric, gauge: createMetric, histogram: createMetric };
 
@@ -62,7 +62,7 @@ export async function startPlugins(options: core.WebhookOptions, connection: cor
     const openCluster = createScopedCluster(name, access, {
       connection,
       username: () => connection.username(),
-      // If a cache is not current, each read goes to the connection.
+      // Stub the caches as never current, so that every read goes to the connection.
       getCaches: (read) =>
         read.selections.map((declared) => {
           const selection = read.ownNamespace ? { ...declared, namespace: connection.namespace } : declared;

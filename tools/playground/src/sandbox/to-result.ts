@@ -7,13 +7,15 @@ import { diffYaml, toYamlLines } from "@gatewright/ui/yaml";
 import type { Finding, ObjectResult } from "../messages.ts";
 import { findCodeLine, getMessage } from "./issues.ts";
 
-const ACTIONS: Record<string, readonly [doing: string, done: string]> = {
-  CREATE: ["creating", "created"],
-  UPDATE: ["patching", "configured"],
-  DELETE: ["deleting", "deleted"],
+/** The verbs that kubectl prints for each operation. */
+const ACTIONS: Record<string, { doing: string; done: string }> = {
+  CREATE: { doing: "creating", done: "created" },
+  UPDATE: { doing: "patching", done: "configured" },
+  DELETE: { doing: "deleting", done: "deleted" },
 };
 
-const listCertain = (review: RequestReview | undefined) =>
+/** Returns the webhook calls that a real cluster would definitely make. */
+const listCertainCalls = (review: RequestReview | undefined) =>
   review?.calls.filter(({ uncertainty }) => uncertainty === undefined) ?? [];
 
 /** @param review - undefined if the API server rejects the object without a webhook */
@@ -22,15 +24,15 @@ export function toResult(
   { request, validationError, invalidField = "kind", placeOf }: Subject,
   review: SubjectReview | undefined,
 ): ObjectResult {
-  const calls = listCertain(review);
+  const calls = listCertainCalls(review);
   const rejection = calls.find(
     ({ outcome: { kind }, endpoint }) => kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
   );
-  const own: Finding[] = validationError
+  const objectFindings: Finding[] = validationError
     ? [{ plugin: validationError.plugin, kind: "denial", message: validationError.message, field: invalidField }]
     : calls.flatMap(toFindings);
-  const all = [...own, ...toPodFindings(review, own)];
-  // A webhook that is called a second time repeats its findings.
+  const all = [...objectFindings, ...toPodFindings(review, objectFindings)];
+  // Deduplicate, because a reinvoked webhook repeats its findings.
   const unique = [...new Map(all.map((finding) => [JSON.stringify(finding), finding])).values()];
   const yaml = unique.some(({ field }) => field) ? toYamlLines(source.object) : undefined;
   const findings = unique.map(({ field, ...finding }) => {
@@ -81,10 +83,10 @@ function toFindings({ outcome }: WebhookCall): Finding[] {
 }
 
 /** Returns warnings for the Pods of a workload, except those of plugins that have a finding for the workload itself. */
-function toPodFindings(review: SubjectReview | undefined, own: readonly Finding[]): Finding[] {
-  return listCertain(review?.pods)
+function toPodFindings(review: SubjectReview | undefined, objectFindings: readonly Finding[]): Finding[] {
+  return listCertainCalls(review?.pods)
     .flatMap(toFindings)
-    .filter(({ plugin }) => !own.some((finding) => finding.plugin === plugin))
+    .filter(({ plugin }) => !objectFindings.some((finding) => finding.plugin === plugin))
     .map(({ kind, message, field, ...finding }) => ({
       ...finding,
       kind: "warning",
@@ -95,7 +97,7 @@ function toPodFindings(review: SubjectReview | undefined, own: readonly Finding[
 
 /** Returns the last line that kubectl prints for a request. */
 function formatResponse(request: AdmissionRequest, name: string, rejection: WebhookCall | undefined) {
-  const [doing, done] = ACTIONS[request.operation] ?? ["sending", "allowed"];
+  const { doing, done } = ACTIONS[request.operation] ?? { doing: "sending", done: "allowed" };
   if (rejection === undefined) {
     const type = [request.kind.kind.toLowerCase(), request.kind.group].filter(Boolean).join(".");
     return request.operation === "DELETE" ? `${type} "${name}" ${done}` : `${type}/${name} ${done}`;

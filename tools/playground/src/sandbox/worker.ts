@@ -5,16 +5,16 @@ import { captureConsole, takeLogs } from "./logs.ts";
 import { toIssues } from "./issues.ts";
 import { reviewState } from "./review-state.ts";
 
-// Browsers have this function only for secure origins, and the sandbox has no origin.
+// Polyfill randomUUID, which browsers provide only in secure contexts. The sandbox has an opaque origin.
 crypto.randomUUID ??= () =>
   "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", () => Math.floor(Math.random() * 16).toString(16)) as never;
 
 captureConsole();
 
-// The Content-Security-Policy blocks each request, and the browser's error does not say why.
+// The Content-Security-Policy blocks every request. Replace the browser's error, which doesn't say why.
 const { fetch: blockedFetch } = globalThis;
 globalThis.fetch = (...args) => {
-  // Only an error from before the request has the plugin's line in its stack.
+  // Create the error synchronously, so that its stack includes the plugin's line.
   const error = new TypeError("fetch failed: the playground has no network");
   return blockedFetch(...args).catch(() => Promise.reject(error));
 };

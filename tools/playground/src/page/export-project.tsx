@@ -31,7 +31,7 @@ function Copyable({ title, help, text }: { title: string; help?: string; text: s
 }
 
 /** The link, the files and the command for the reviewed state. */
-export function TakeAway({ state, response, link }: { state: State; response: SandboxResponse; link: string }) {
+export function ExportProject({ state, response, link }: { state: State; response: SandboxResponse; link: string }) {
   const { files, command } = describeProject(state, response);
   const hasPlugins = response.plugin !== undefined || Object.keys(state.policies).length > 0;
   return (

@@ -1,0 +1,118 @@
+import catalog from "bundled:catalog";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import type { Entry } from "../catalog.ts";
+import type { SandboxResponse } from "../messages.ts";
+import type { State } from "../state.ts";
+import type { Tab } from "./navigation.tsx";
+import { loadExamples, type Opened, saveDraft } from "./open-link.ts";
+import type { GoTo } from "./results.tsx";
+import type { Sandbox } from "./sandbox.ts";
+
+/** Debounces saving, because Safari throws if a page changes its URL more than 100 times in 30 seconds. */
+const SAVE_AFTER_MS = 350;
+
+export interface SessionOptions {
+  opened: Opened;
+  sandbox: Sandbox;
+  isEmbedded: boolean;
+}
+
+export type Session = ReturnType<typeof useSession>;
+
+/** Reviews the state in the sandbox whenever it changes. */
+function useReview({ opened, sandbox }: SessionOptions, state: State, runsCode: boolean) {
+  const [response, setResponse] = useState(opened.response);
+  const [reviewed, setReviewed] = useState<State>();
+  const [plugin, setPlugin] = useState<SandboxResponse["plugin"]>();
+  useLayoutEffect(() => {
+    sandbox.review({ ...state, runsCode }, (next) => {
+      setResponse(next);
+      setReviewed(state);
+      // Keep the plugin's form on screen while its code has an error.
+      if (next.plugin !== undefined || !runsCode) setPlugin(next.plugin);
+    });
+  }, [state, runsCode]);
+  return { response, plugin, isReviewing: reviewed !== state, hasWorker: reviewed !== undefined };
+}
+
+/** Loads the full list of examples once the worker is running, so that the download doesn't delay its startup. */
+function useEntries(hasWorker: boolean) {
+  const [entries, setEntries] = useState({ policies: catalog, recipes: [] as readonly Entry[] });
+  useEffect(() => {
+    if (hasWorker) void loadExamples().then(setEntries);
+  }, [hasWorker]);
+  return entries;
+}
+
+function useAutosave({ opened, isEmbedded }: SessionOptions, state: State, isUntrusted: boolean): void {
+  useLayoutEffect(() => {
+    if (isEmbedded || state === opened.state) return undefined;
+    const { hash } = location;
+    // Don't overwrite a link that the user has opened in the meantime.
+    const save = () => hash === location.hash && saveDraft(state, isUntrusted);
+    const timer = setTimeout(save, SAVE_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [state, isUntrusted]);
+}
+
+/** Holds the user's input and its review, and returns them with the actions that change them. */
+export function useSession(options: SessionOptions) {
+  const { opened, sandbox } = options;
+  const [state, setState] = useState(opened.state);
+  const [isUntrusted, setIsUntrusted] = useState(opened.isUntrusted);
+  const [example, setExample] = useState(opened.example ?? "");
+  const [tab, setTab] = useState<Tab>(state.runsCode ? "code" : "manifest");
+  const [target, setTarget] = useState<{ source: string; line: number }>();
+  const [codeKey, setCodeKey] = useState(0);
+  const runsCode = state.runsCode && !isUntrusted;
+  const review = useReview(options, state, runsCode);
+  const entries = useEntries(review.hasWorker);
+  useAutosave(options, state, isUntrusted);
+
+  const change = (changes: Partial<State>) => {
+    setState((old) => ({ ...old, ...changes }));
+    setExample("");
+  };
+  const openExample = (key: string, changes: Partial<State>) => {
+    if (runsCode) sandbox.reset();
+    // Save the user's work in the current history entry first, so that Back restores it.
+    saveDraft(state, isUntrusted);
+    history.pushState(null, "");
+    saveDraft({ ...state, ...changes }, isUntrusted && changes.code === undefined);
+    change(changes);
+    setExample(key);
+    setTarget(undefined);
+    if (isUntrusted && changes.code !== undefined) {
+      setIsUntrusted(false);
+      // Remount the editor to clear its history. Otherwise, undo would restore the untrusted code and run it.
+      setCodeKey(codeKey + 1);
+    }
+    setTab(changes.code === undefined ? "manifest" : "code");
+  };
+  const goTo: GoTo = (source, line) => {
+    setTab(source as Tab);
+    setTarget({ source, line });
+  };
+  const trustCode = () => {
+    setIsUntrusted(false);
+    change({ runsCode: true });
+    goTo("code", 1);
+  };
+
+  return {
+    ...review,
+    state,
+    isUntrusted,
+    runsCode,
+    entries,
+    example,
+    tab,
+    target,
+    codeKey,
+    setTab,
+    change,
+    openExample,
+    goTo,
+    trustCode,
+  };
+}
