@@ -15,7 +15,7 @@ export interface Violation {
   readonly advice: string;
 }
 
-// swc parses `await using`, but throws for it in the visitor with which dependency-cruiser finds imports.
+// Patch swc's visitor, which dependency-cruiser uses to find imports, because it throws on `await using`.
 const { visitStatement } = Visitor.prototype;
 Visitor.prototype.visitStatement = function (statement) {
   const node = statement as Statement | { type: "UsingDeclaration"; decls: VariableDeclarator[] };
@@ -73,7 +73,7 @@ function checkFolders(modules: readonly IModule[]): Violation[] {
   }));
 }
 
-/** dependency-cruiser follows the link to a package of the workspace, and then does not read package.json. */
+/** Reports undeclared workspace dependencies, which dependency-cruiser misses because it follows their symlinks. */
 function checkWorkspaceDependencies(root: string, modules: readonly IModule[]): Violation[] {
   const readManifest = (folder: string) =>
     JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")) as {

@@ -7,10 +7,10 @@ import { globSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { join, resolve } from "node:path";
 import { CompilerState, Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-extractor";
 import { type Entry, listEntries } from "./entries.ts";
-import { findStabilityErrors, findUnstableImports, getPackage, listNames } from "./stability.ts";
+import { findStabilityErrors, findUnstableImports, getPackage, listNames, type Report } from "./stability.ts";
 
 /** The files that users read and copy. */
-const FOR_USERS = [
+const USER_FACING_FILES = [
   "{README.md,docs/**/*.md,{packages,tools}/*/{README.md,docs/*.md}}",
   "{examples,packages/plugin-*,packages/policies,tools/create-gatewright/templates}/**/*.{md,ts}",
 ];
@@ -18,7 +18,7 @@ const FOR_USERS = [
 const entries = listEntries();
 const isUpdate = process.argv.includes("--update");
 const reportFolder = resolve("interfaces");
-mkdirSync(reportFolder, { recursive: true });
+const errors: string[] = [];
 
 function createConfig({ name, folder, types }: Entry): ExtractorConfig {
   const projectFolder = resolve(folder);
@@ -63,45 +63,62 @@ function createConfig({ name, folder, types }: Entry): ExtractorConfig {
   });
 }
 
-const errors: string[] = [];
-for (const file of readdirSync(reportFolder)) {
-  if (!file.endsWith(".api.md") || entries.some(({ name }) => file === `${name}.api.md`)) continue;
-  if (isUpdate) rmSync(join(reportFolder, file));
-  else errors.push(`interfaces/${file} belongs to no entry point: run npm run update:interfaces`);
+/** Reports the files of entry points that no longer exist, or deletes them with `--update`. */
+function checkStaleReports(): void {
+  for (const file of readdirSync(reportFolder)) {
+    if (!file.endsWith(".api.md") || entries.some(({ name }) => file === `${name}.api.md`)) continue;
+    if (isUpdate) rmSync(join(reportFolder, file));
+    else errors.push(`interfaces/${file} belongs to no entry point: run npm run update:interfaces`);
+  }
 }
 
-let compilerState: CompilerState | undefined;
-const reports = entries.map((entry) => {
-  const config = createConfig(entry);
-  compilerState ??= CompilerState.create(config);
-  const { apiReportChanged } = Extractor.invoke(config, {
-    compilerState,
-    localBuild: isUpdate,
-    messageCallback: (message) => (message.handled = message.logLevel !== ExtractorLogLevel.Error),
+/** Runs API Extractor on every entry point. Reports outdated files, or rewrites them with `--update`. */
+function extractReports(): Report[] {
+  let compilerState: CompilerState | undefined;
+  return entries.map((entry) => {
+    const config = createConfig(entry);
+    compilerState ??= CompilerState.create(config);
+    const { apiReportChanged } = Extractor.invoke(config, {
+      compilerState,
+      localBuild: isUpdate,
+      messageCallback: (message) => (message.handled = message.logLevel !== ExtractorLogLevel.Error),
+    });
+    const file = `interfaces/${entry.name}.api.md`;
+    if (apiReportChanged && !isUpdate) errors.push(`${file} is out of date: run npm run update:interfaces`);
+    const report = { ...entry, text: readFileSync(`.cache/${file}`, "utf8") };
+    const { stable, others } = listNames(report);
+    console.log(`${entry.specifier}: ${stable.length} stable names, ${others.length} for tools`);
+    return report;
   });
-  const file = `interfaces/${entry.name}.api.md`;
-  if (apiReportChanged && !isUpdate) errors.push(`${file} is out of date: run npm run update:interfaces`);
-  const report = { ...entry, text: readFileSync(`.cache/${file}`, "utf8") };
-  const { stable, others } = listNames(report);
-  console.log(`${entry.specifier}: ${stable.length} stable names, ${others.length} for tools`);
-  return report;
-});
-const exportedAliases = [...new Map(entries.map(({ folder, specifier }) => [folder, getPackage(specifier)]))].flatMap(
-  ([folder, packageName]) =>
+}
+
+/** Returns the type aliases that any module of a package exports, such as `@gatewright/core Phase`. */
+function listExportedAliases(): Set<string> {
+  const packageNames = new Map(entries.map(({ folder, specifier }) => [folder, getPackage(specifier)]));
+  const aliases = [...packageNames].flatMap(([folder, packageName]) =>
     globSync(`${folder}/dist/**/*.d.ts`)
       .flatMap((file) => readFileSync(file, "utf8").match(/(?<=^export type )\w+/gm) ?? [])
       .map((name) => `${packageName} ${name}`),
-);
-errors.push(...findStabilityErrors(reports, new Set(exportedAliases)));
+  );
+  return new Set(aliases);
+}
 
-const stable = new Map(reports.map((report) => [report.specifier, listNames(report).stable]));
-for (const file of globSync(FOR_USERS, { exclude: (name) => /(?:^|\/)(?:node_modules|dist)$/.test(name) })) {
-  // Our own tests of the plugins and of the example server can use our tools.
-  if (/^(?:packages|examples\/server)\/.*(?:\.test\.ts$|\/test\/)/.test(file)) continue;
-  for (const name of findUnstableImports(readFileSync(file, "utf8"), stable)) {
-    errors.push(`${file} imports ${name}, which is not stable`);
+function checkUserFacingImports(reports: readonly Report[]): void {
+  const stable = new Map(reports.map((report) => [report.specifier, listNames(report).stable]));
+  for (const file of globSync(USER_FACING_FILES, { exclude: (name) => /(?:^|\/)(?:node_modules|dist)$/.test(name) })) {
+    // Our own tests of the plugins and of the example server can use our tools.
+    if (/^(?:packages|examples\/server)\/.*(?:\.test\.ts$|\/test\/)/.test(file)) continue;
+    for (const name of findUnstableImports(readFileSync(file, "utf8"), stable)) {
+      errors.push(`${file} imports ${name}, which is not stable`);
+    }
   }
 }
+
+mkdirSync(reportFolder, { recursive: true });
+checkStaleReports();
+const reports = extractReports();
+errors.push(...findStabilityErrors(reports, listExportedAliases()));
+checkUserFacingImports(reports);
 
 for (const error of errors) console.error(error);
 if (errors.length > 0) process.exitCode = 1;

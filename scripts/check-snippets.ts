@@ -15,22 +15,7 @@ const folder = ".cache/snippets";
 /** Matches languages of code blocks that look as if their code was checked, although it is not. */
 const unchecked = /^(?:ts\s.*|tsx|typescript|mts|js|jsx|javascript|mjs)\b/;
 
-/** Links each package by its name, as in a user's project. */
-function linkPackages(): void {
-  for (const manifest of globSync("{packages,tools}/*/package.json")) {
-    const { name } = JSON.parse(readFileSync(manifest, "utf8")) as { name: string };
-    const link = join(folder, "node_modules", name);
-    mkdirSync(dirname(link), { recursive: true });
-    symlinkSync(resolve(dirname(manifest)), link, "dir");
-  }
-  for (const [name, user] of Object.entries(libraries)) {
-    const link = join(folder, "node_modules", name);
-    mkdirSync(dirname(link), { recursive: true });
-    symlinkSync(resolve(user, "node_modules", name), link, "dir");
-  }
-}
-
-/** Other packages in the documentation, each with a package of this repository that has it for its tests. */
+/** Third-party packages that snippets import, each mapped to a workspace package that has it installed. */
 const libraries = {
   express: "packages/core",
   koa: "packages/core",
@@ -39,6 +24,21 @@ const libraries = {
   "@types/koa": "packages/core",
   "lru-cache": "test/e2e",
 };
+
+function linkPackage(name: string, target: string): void {
+  const link = join(folder, "node_modules", name);
+  mkdirSync(dirname(link), { recursive: true });
+  symlinkSync(resolve(target), link, "dir");
+}
+
+/** Links each package by its name, as in a user's project. */
+function linkPackages(): void {
+  for (const manifest of globSync("{packages,tools}/*/package.json")) {
+    const { name } = JSON.parse(readFileSync(manifest, "utf8")) as { name: string };
+    linkPackage(name, dirname(manifest));
+  }
+  for (const [name, dependent] of Object.entries(libraries)) linkPackage(name, join(dependent, "node_modules", name));
+}
 
 /** Writes one block and returns its path. tsc uses the same path in its errors. */
 function writeSnippet({ file, line, code }: Snippet): string {

@@ -1,4 +1,4 @@
-/** Draws the packages and their dependencies in `docs/architecture.md`. With `--check`, only compares the picture. */
+/** Draws the packages and their dependencies in `docs/architecture.md`. With `--check`, only compares the diagram. */
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { writeGeneratedFiles } from "@gatewright/test-helpers/generated-files";
@@ -19,7 +19,7 @@ function drawPackages(): string {
     .toSorted()
     .map((file) => {
       const [group = "", folder = ""] = dirname(file).split("/");
-      // All plugins have one box.
+      // All plugins share one box.
       const id = folder.replace(/^plugin-.*/, "plugins");
       return { group, id, manifest: JSON.parse(readFileSync(join(ROOT, file), "utf8")) as Manifest };
     });
@@ -31,7 +31,7 @@ function drawPackages(): string {
   const arrows = packages.flatMap(({ id, manifest: { dependencies, peerDependencies, devDependencies = {} } }) => {
     const needed = { ...dependencies, ...peerDependencies };
     const targets = packages
-      // A private package is bundled, so it is a devDependency of a published one.
+      // Also count private packages in devDependencies, because they get bundled.
       .filter(({ manifest }) => manifest.name in needed || (manifest.private && manifest.name in devDependencies))
       .map((target) => target.id);
     return targets.length === 0 ? [] : [`${id} --> ${[...new Set(targets)].join(" & ")}`];
@@ -40,6 +40,6 @@ function drawPackages(): string {
 }
 
 const page = readFileSync(PAGE, "utf8");
-const picture = /(?<=```mermaid\n).*?(?=\n```)/s;
-if (!picture.test(page)) throw new Error(`${PAGE} has no block of Mermaid.`);
-writeGeneratedFiles({ [PAGE]: page.replace(picture, drawPackages) });
+const diagram = /(?<=```mermaid\n).*?(?=\n```)/s;
+if (!diagram.test(page)) throw new Error(`${PAGE} has no block of Mermaid.`);
+writeGeneratedFiles({ [PAGE]: page.replace(diagram, drawPackages) });

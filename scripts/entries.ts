@@ -22,12 +22,12 @@ interface Manifest {
 
 const ROOT = join(import.meta.dirname, "..");
 
-/** Plugins and policies export only their factory, and the types of Kubernetes are generated. */
+/** These need no API report: plugins and policies export only a factory, and the Kubernetes types are generated. */
 const WITHOUT_REPORT = /^@gatewright\/(?:plugin-|policies|kubernetes-types)/;
 
 const FOR_USERS = /^@gatewright\/(?:core|kubernetes|server|testing(?:\/control-plane)?|inspector|opentelemetry)$/;
 
-/** Returns the entries of all published packages, from their `exports`. So no entry is without a report. */
+/** Lists the entry points of the published packages. Reading `exports` ensures that a new one gets a report. */
 export function listEntries(): Entry[] {
   return globSync("{packages,tools}/*/package.json", { cwd: ROOT })
     .toSorted()

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The root package.json names this file in "bin". So `npx gatewright` in a clone never downloads a package.
+// This is the "bin" of the root package.json, so that `npx gatewright` in a clone never downloads a package.
 import { existsSync } from "node:fs";
 
 const main = new URL("../tools/cli/dist/main.js", import.meta.url);

@@ -15,15 +15,15 @@ export default class Reporter extends Mocha.reporters.Base {
   constructor(runner: Mocha.Runner, options: Mocha.MochaOptions) {
     super(runner, options);
     let file = "";
-    let began = 0;
+    let startedAt = 0;
     const send = (event: Result["event"], title = "") =>
-      process.send?.({ event, file, title, ms: performance.now() - began } satisfies Result);
+      process.send?.({ event, file, title, ms: performance.now() - startedAt } satisfies Result);
     runner.on("suite", ({ parent, file: path = "" }) => {
       const next = relative("", path);
       if (parent?.root !== true || next === file) return;
       if (file !== "") send("end");
       file = next;
-      began = performance.now();
+      startedAt = performance.now();
     });
     for (const event of ["pass", "fail", "pending"] as const) {
       const result = options.dryRun ? "pending" : event;

@@ -54,14 +54,14 @@ export function readManifest(tarball: string): Manifest {
  */
 function linkToRepository(tarball: string): void {
   const { version, homepage = "" } = readManifest(tarball);
-  const pages = homepage.replace("/tree/main/", `/blob/v${version}/`).replace("#readme", "/");
+  const baseUrl = homepage.replace("/tree/main/", `/blob/v${version}/`).replace("#readme", "/");
   const folder = mkdtempSync(join(tmpdir(), "gatewright-pack-"));
   execFileSync("tar", ["-xzf", tarball, "-C", folder]);
   for (const file of globSync(["README.md", "docs/**/*.md"], { cwd: join(folder, "package") })) {
     const path = join(folder, "package", file);
     const text = readFileSync(path, "utf8").replaceAll(
       /\]\((?![a-z]+:|#)([^)]+)\)/g,
-      (_, link: string) => `](${new URL(link, new URL(file, pages)).href})`,
+      (_, link: string) => `](${new URL(link, new URL(file, baseUrl)).href})`,
     );
     writeFileSync(path, text);
   }

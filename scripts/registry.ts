@@ -28,15 +28,15 @@ export interface Registry {
 export async function startRegistry(): Promise<Registry> {
   const { stdout: upstream } = await run("npm", ["config", "get", "registry"]);
   const storage = mkdtempSync(join(tmpdir(), "gatewright-registry-"));
-  const ours = { access: "$all", publish: "$anonymous" };
+  const openAccess = { access: "$all", publish: "$anonymous" };
   const server: Server = await runServer({
     storage,
     self_path: storage,
     uplinks: { upstream: { url: upstream.trim(), maxage: "1d" } },
     packages: {
-      "{create-,}gatewright": ours,
-      "@gatewright/*": ours,
-      "**": { ...ours, proxy: "upstream" },
+      "{create-,}gatewright": openAccess,
+      "@gatewright/*": openAccess,
+      "**": { ...openAccess, proxy: "upstream" },
     },
     max_body_size: "100mb",
     log: { type: "stdout", format: "pretty", level: "fatal" },
@@ -49,7 +49,7 @@ export async function startRegistry(): Promise<Registry> {
     url: `http://${host}`,
     tarballs,
     async publish(path) {
-      // npm publishes nothing without a token. The registry ignores the token.
+      // npm requires a token to publish, so pass a dummy one, which the registry ignores.
       const options = [`--registry=http://${host}`, `--//${host}/:_authToken=none`];
       const args = ["publish", resolve(path), "--provenance=false", ...options];
       return (await run("npm", args)).stdout;

@@ -5,6 +5,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 
+/** Matches a marked block, and captures the text for before the release and the text for after it. */
 const BLOCK =
   /^ *(?:<!-- until-release -->|\/\/ until-release)\n(.*?)^ *(?:<!--|\/\*) after-release\n(.*?)^ *(?:-->|\*\/)\n/gms;
 

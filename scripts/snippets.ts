@@ -57,7 +57,7 @@ export function findSnippets(file: string, markdown: string): Snippet[] {
 }
 
 /** Matches a Gatewright command or an npm script, including after variables or in a pipe. */
-const call =
+const COMMAND =
   /(?:^|[|&;(] *)(?:\w+=\S* )*(?:gatewright [a-z-]|npx (?:-\S+ )*@?gatewright|node packages\/cli\/|npm (?:create gatewright|run \w))/;
 
 /** Returns the command lines of a Markdown text that call Gatewright or an npm script, without comments. */
@@ -69,10 +69,9 @@ export function findCommands(markdown: string): { command: string; isInline: boo
     .map((line) => line.replace(/^ *(?:\$ |(?:- )?run: |- )?/, "").replace(/(?:^| )#.*/, ""));
   const prose = markdown.replaceAll(/^ *```[^]*?^ *```/gm, "");
   const spans = [...prose.matchAll(/`([^`]+)`/g)].map(([, span = ""]) => span);
-  return [...lines, ...spans]
-    .map((text, index) => ({
-      command: text.replaceAll(/\s+/g, " ").trim(),
-      isInline: index >= lines.length,
-    }))
-    .filter(({ command }) => call.test(command));
+  const normalize = (text: string) => text.replaceAll(/\s+/g, " ").trim();
+  return [
+    ...lines.map((line) => ({ command: normalize(line), isInline: false })),
+    ...spans.map((span) => ({ command: normalize(span), isInline: true })),
+  ].filter(({ command }) => COMMAND.test(command));
 }

@@ -53,7 +53,7 @@ const INTERNAL_MEMBER = /^( +)\/\/ @internal.*\n\1\S.*\n(?:\1 .*\n|\1[})].*\n)*/
 
 export const getPackage = (specifier: string) => /^(?:@[^/]+\/)?[^/]+/.exec(specifier)?.[0];
 
-/** API Extractor numbers declarations that have the same name. */
+/** Strips the suffix, such as `_2`, that API Extractor adds to declarations with the same name. */
 const withoutNumber = (name: string) => name.replace(/_\d$/, "");
 
 function parseReport({ text, ...entry }: Report) {
@@ -66,7 +66,7 @@ function parseReport({ text, ...entry }: Report) {
       kind,
       isExported: exported !== undefined,
       isInternal: /^\/\/ @internal/m.test(block),
-      // A name before a colon is that of a member or a parameter.
+      // Skip names that precede `:` or `(`, which are members or parameters rather than types.
       uses: code.match(/\b\w+\b(?!\??[:(])/g) ?? [],
     });
   }
@@ -76,20 +76,20 @@ function parseReport({ text, ...entry }: Report) {
     ),
   );
   const reexports = [...text.matchAll(/^export \{ (\w+)/gm)].map(([, name = ""]) => name);
-  const own = [...declarations].filter(([, { isExported }]) => isExported).map(([name]) => name);
-  return { ...entry, declarations, imports, own, reexports };
+  const ownExports = [...declarations].filter(([, { isExported }]) => isExported).map(([name]) => name);
+  return { ...entry, declarations, imports, ownExports, reexports };
 }
 
 type Entry = ReturnType<typeof parseReport>;
 
-const getStableNames = ({ isForUsers, own, reexports, declarations }: Entry) =>
-  isForUsers ? [...own.filter((name) => declarations.get(name)?.isInternal === false), ...reexports] : [];
+const getStableNames = ({ isForUsers, ownExports, reexports, declarations }: Entry) =>
+  isForUsers ? [...ownExports.filter((name) => declarations.get(name)?.isInternal === false), ...reexports] : [];
 
 /** Returns the exported names of an entry that users may import, and the others. */
 export function listNames(report: Report): { stable: string[]; others: string[] } {
   const entry = parseReport(report);
   const stable = getStableNames(entry);
-  return { stable, others: [...entry.own, ...entry.reexports].filter((name) => !stable.includes(name)) };
+  return { stable, others: [...entry.ownExports, ...entry.reexports].filter((name) => !stable.includes(name)) };
 }
 
 /**
@@ -104,47 +104,57 @@ export function findStabilityErrors(
   exportedAliases: ReadonlySet<string> = new Set(),
 ): string[] {
   const entries = new Map(reports.map((report) => [report.specifier, parseReport(report)]));
-  const errors = new Set<string>();
-  const toKey = (entry: Entry, name: string) => `${getPackage(entry.specifier)} ${withoutNumber(name)}`;
+  const { stableKeys, errors } = traceStableTypes(entries, exportedAliases);
+  return [...errors, ...findExportErrors(entries, stableKeys)];
+}
 
+const toKey = (entry: Entry, name: string) => `${getPackage(entry.specifier)} ${withoutNumber(name)}`;
+
+/** Follows the stable signatures to every type that they use. These types are stable too, and must be importable. */
+function traceStableTypes(entries: ReadonlyMap<string, Entry>, exportedAliases: ReadonlySet<string>) {
+  const errors = new Set<string>();
   const importable = new Set([...entries.values()].flatMap(getStableNames));
   const needsExport = (entry: Entry, name: string, { kind }: Declaration) =>
     kind === "type" ? exportedAliases.has(toKey(entry, name)) : kind === "interface" || kind.endsWith("class");
 
-  // A type in a stable signature is stable, too.
-  const promised = new Set<string>();
+  const stableKeys = new Set<string>();
   const visited = new Set<Declaration>();
-  const visit = (entry: Entry | undefined, name: string, user: string): void => {
+  const visit = (entry: Entry | undefined, name: string, usedBy: string): void => {
     const imported = entry?.imports.get(name);
-    if (imported !== undefined) return visit(entries.get(imported.specifier), imported.name, user);
+    if (imported !== undefined) return visit(entries.get(imported.specifier), imported.name, usedBy);
     const declaration = entry?.declarations.get(name);
     if (entry === undefined || declaration === undefined || visited.has(declaration)) return;
     visited.add(declaration);
-    promised.add(toKey(entry, name));
+    stableKeys.add(toKey(entry, name));
     if (declaration.isInternal) {
-      errors.add(`${entry.specifier}: ${name} is @internal, but the stable ${user} uses it`);
+      errors.add(`${entry.specifier}: ${name} is @internal, but the stable ${usedBy} uses it`);
       return;
     }
     const declared = withoutNumber(name);
     if (needsExport(entry, name, declaration) && !importable.has(declared) && !NEVER_INFERRED.has(declared)) {
-      errors.add(`${entry.specifier}: the stable ${user} uses ${declared}, which users can't import; export it`);
+      errors.add(`${entry.specifier}: the stable ${usedBy} uses ${declared}, which users can't import; export it`);
     }
     for (const used of declaration.uses) visit(entry, used, name);
   };
   for (const entry of entries.values()) for (const name of getStableNames(entry)) visit(entry, name, name);
+  return { stableKeys, errors };
+}
 
+/** Reports missing `@internal` tags, names that two packages export, and too many names in the main entry of core. */
+function findExportErrors(entries: ReadonlyMap<string, Entry>, stableKeys: ReadonlySet<string>): string[] {
+  const errors = new Set<string>();
   const owners = new Map<string, string | undefined>();
   for (const entry of entries.values()) {
-    const { specifier, own, declarations } = entry;
-    for (const name of own) {
-      if (declarations.get(name)?.isInternal === false && !promised.has(toKey(entry, name))) {
+    const { specifier, ownExports, declarations } = entry;
+    for (const name of ownExports) {
+      if (declarations.get(name)?.isInternal === false && !stableKeys.has(toKey(entry, name))) {
         errors.add(`${specifier}: ${name} is only for tools; add @internal to its docstring`);
       }
       const owner = owners.get(name) ?? getPackage(specifier);
       if (owner !== getPackage(specifier)) errors.add(`${specifier}: ${name} means something else in ${owner}`);
       owners.set(name, owner);
     }
-    const count = own.length + entry.reexports.length;
+    const count = ownExports.length + entry.reexports.length;
     if (specifier === "@gatewright/core" && count > MAX_CORE_NAMES) {
       errors.add(`${specifier} has ${count} names, and may have ${MAX_CORE_NAMES}`);
     }

@@ -16,6 +16,12 @@ interface Job {
   args: string[];
 }
 
+/** The tests in this folder install packages, and take the longest. */
+const INSTALL_TESTS = "test/e2e/src/packages";
+
+/** This file takes longer than all other README tests combined, so it runs in its own process. */
+const COMMANDS_TEST = "test/e2e/src/readme/commands.test.ts";
+
 const files = globSync("{examples/{injector,operator,recipes,server},packages,scripts,test,tools}/**/*.test.ts", {
   exclude: (name) => name === "node_modules" || name === "dist",
 });
@@ -28,17 +34,17 @@ const groups = {
     const { scripts } = JSON.parse(readFileSync("package.json", "utf8")) as { scripts: object };
     return Object.keys(scripts)
       .filter((name) => name.startsWith("check:"))
-      .map(runScript);
+      .map(toScriptJob);
   },
-  unit: () => runFolders(files.filter(isUnit)),
+  unit: () => toFolderJobs(files.filter(isUnit)),
   readme: () => [
-    runFiles(COMMANDS, [COMMANDS], skipReason !== undefined),
-    ...runFolders(
-      files.filter((file) => isReadme(file) && file !== COMMANDS),
-      skipReason !== undefined,
+    toMochaJob(COMMANDS_TEST, [COMMANDS_TEST], { skip: skipReason !== undefined }),
+    ...toFolderJobs(
+      files.filter((file) => isReadme(file) && file !== COMMANDS_TEST),
+      { skip: skipReason !== undefined },
     ),
   ],
-  others: () => runFolders(files.filter(isOther), skipReason !== undefined),
+  others: () => toFolderJobs(files.filter(isOther), { skip: skipReason !== undefined }),
 };
 
 const chosen = process.argv.slice(2) as (keyof typeof groups)[];
@@ -50,23 +56,18 @@ let skipReason: string | undefined;
 /** The versions and the source of the control plane. */
 let controlPlane: string | undefined;
 
-const toLine = (name: string, ms: number) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${name}`;
+const formatTiming = (name: string, ms: number) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${name}`;
 
-const runScript = (name: string): Job => ({ name, command: "npm", args: ["run", name] });
+const toScriptJob = (name: string): Job => ({ name, command: "npm", args: ["run", name] });
 
-const INSTALLS = "test/e2e/src/packages";
-
-/** This file takes longer than all other README tests combined, so it runs in its own process. */
-const COMMANDS = "test/e2e/src/readme/commands.test.ts";
-
-function runFiles(name: string, files: readonly string[], isSkipped: boolean): Job {
+function toMochaJob(name: string, files: readonly string[], { skip }: { skip: boolean }): Job {
   const args = ["node_modules/mocha/bin/mocha.js", "--reporter", "scripts/mocha-reporter.ts"];
-  if (isSkipped) args.push("--dry-run");
+  if (skip) args.push("--dry-run");
   return { name, command: process.execPath, args: [...args, ...files] };
 }
 
-/** Runs the files of each folder in one process, because they can share a control plane. */
-function runFolders(files: readonly string[], isSkipped = false): Job[] {
+/** Creates one job per folder, so that its files can share a control plane. */
+function toFolderJobs(files: readonly string[], { skip = false } = {}): Job[] {
   const folderOf = (file: string) =>
     dirname(file)
       .split(sep)
@@ -74,16 +75,16 @@ function runFolders(files: readonly string[], isSkipped = false): Job[] {
       .join("/");
   return (
     Object.entries(Object.groupBy(files, folderOf))
-      // The tests that install packages take longest, and then the largest folders.
+      // Start the slowest jobs first: the install tests, and then the largest folders.
       .toSorted(([, a = []], [, b = []]) => b.length - a.length)
-      .toSorted(([a], [b]) => Number(b === INSTALLS) - Number(a === INSTALLS))
-      .map(([name, all = []]) => runFiles(name, all, isSkipped))
+      .toSorted(([a], [b]) => Number(b === INSTALL_TESTS) - Number(a === INSTALL_TESTS))
+      .map(([name, all = []]) => toMochaJob(name, all, { skip }))
   );
 }
 
 /** Runs a command, and prints its output if the command fails. */
 async function run({ name, command, args }: Job): Promise<boolean> {
-  const began = performance.now();
+  const startedAt = performance.now();
   const child = spawn(command, args, {
     stdio: ["ignore", "pipe", "pipe", "ipc"],
     env: {
@@ -101,12 +102,15 @@ async function run({ name, command, args }: Job): Promise<boolean> {
   const failed: string[] = [];
   child.on("message", ({ event, file, title, ms }: Result) => {
     if (event === "fail") failed.push(`${file}: ${title}`);
-    if (event !== "end") return void counts[event]++;
+    if (event !== "end") {
+      counts[event]++;
+      return;
+    }
     durations.push({ file, ms });
-    console.log(toLine(file, ms));
+    console.log(formatTiming(file, ms));
   });
   const [code] = (await once(child, "close")) as [number | null];
-  console.log(toLine(`${name}: ${code === 0 ? "ok" : "FAILED"}`, performance.now() - began));
+  console.log(formatTiming(`${name}: ${code === 0 ? "ok" : "FAILED"}`, performance.now() - startedAt));
   if (code === 0) return true;
   console.log(output);
   if (failed.length === 0) {
@@ -122,8 +126,8 @@ async function run({ name, command, args }: Job): Promise<boolean> {
  * Locates binaries up front, because tests have timeouts. The `readme` group accepts any supported control plane.
  * The `others` group needs the pinned one, and builds missing binaries with Go.
  */
-async function findBinaries(): Promise<void> {
-  // These modules need the built packages.
+async function prepareBinaries(): Promise<void> {
+  // Imported lazily, because the packages have to be built first.
   const { findOrBuildControlPlane, findBinary } = await import("@gatewright/test-helpers");
   const { ControlPlaneUnavailable, findControlPlane, getSkipReason } = await import(
     "@gatewright/testing/control-plane"
@@ -152,11 +156,11 @@ async function findBinaries(): Promise<void> {
 }
 
 process.on("exit", (code) => {
-  // An error of this script also counts.
+  // Count a crash of this script as a failure.
   if (code !== 0 && counts.fail === 0) counts.fail++;
   if (durations.length > 0) console.log("\nThe slowest test files:");
   for (const { file, ms } of durations.toSorted((a, b) => b.ms - a.ms).slice(0, 10)) {
-    console.log(toLine(file, ms));
+    console.log(formatTiming(file, ms));
   }
   console.log("");
   if (controlPlane !== undefined) console.log(`The tests used ${controlPlane}.`);
@@ -169,9 +173,9 @@ process.on("exit", (code) => {
 });
 
 console.log("Building the packages");
-if (!(await run(runScript("build")))) process.exit();
+if (!(await run(toScriptJob("build")))) process.exit();
 if (chosen.includes("readme") || chosen.includes("others")) {
-  await findBinaries().catch(({ message }: Error) => {
+  await prepareBinaries().catch(({ message }: Error) => {
     failures.push(message);
     process.exit(1);
   });
@@ -180,5 +184,5 @@ const queue = chosen.flatMap((name) => groups[name]());
 const work = async () => {
   for (let job = queue.shift(); job !== undefined; job = queue.shift()) await run(job);
 };
-// Tests often wait, for example for an API server.
+// Run one more job than there are cores, because tests often wait, for example for an API server.
 await Promise.all(Array.from({ length: Math.min(4, availableParallelism() + 1) }, work));

@@ -87,7 +87,7 @@ function pack(vendor: string): void {
   fs.mkdirSync(vendor, { recursive: true });
   const filters = names.map((name) => `--filter=${name}`);
   const args = ["-y", "pnpm@12.21.0", "--dir", ROOT, "-r", ...filters, "pack", "--pack-destination", vendor];
-  // npx first reads all of `node_modules` in its working directory, which takes seconds in the clone.
+  // Run outside the clone, where npx would first spend seconds reading all of `node_modules`.
   execFileSync("npx", args, { cwd: vendor, stdio: ["ignore", "ignore", "inherit"] });
   for (const { name, version } of packages) {
     const path = join(vendor, toFileName(name));
@@ -101,7 +101,9 @@ function useTarballs(manifest: Manifest, added: readonly string[]): Manifest {
     if (name in dependencies) dependencies[name] = toSpec(name);
     else if (name in devDependencies || name in peerDependencies) devDependencies[name] = toSpec(name);
     else if (added.includes(name)) {
-      (name === "@gatewright/testing" || name === "gatewright" ? devDependencies : dependencies)[name] = toSpec(name);
+      const isDevTool = name === "@gatewright/testing" || name === "gatewright";
+      const section = isDevTool ? devDependencies : dependencies;
+      section[name] = toSpec(name);
     }
   }
   // npm's scripts and npx find this Node first, so the project also runs on a machine with an older one.

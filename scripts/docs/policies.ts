@@ -48,10 +48,24 @@ interface Option {
 }
 
 /** Returns the page of a policy: its configuration, an example, and any alternative in Kubernetes. */
-function toPage({ name, source, plugin, example }: Policy): string {
-  const { config = {}, namespaceLabels } = example;
-  const { config: schema, description } = plugin.definition;
-  const { properties = {}, required = [] } = (schema ?? {}) as {
+function toPage(policy: Policy): string {
+  const { name, source, plugin, example } = policy;
+  const file = source.slice("src/".length);
+  const blocks = [`# ${name}`, `${plugin.definition.description}.`, toConfigBlock(policy)];
+  const optionsTable = toOptionsTable(policy);
+  if (optionsTable !== undefined) blocks.push(optionsTable);
+  if (example.note !== undefined) blocks.push(example.note.trim());
+  blocks.push("## Example", ...toExampleBlocks(policy));
+  if (example.alternative !== undefined) blocks.push("## Without a webhook", example.alternative.trim());
+  blocks.push(
+    "## Source",
+    `You can use [${file}](../${source}) as a starting point for a [custom plugin](../../../docs/guides/validate.md).${describeImports(source)}`,
+  );
+  return `${blocks.join("\n\n")}\n`;
+}
+
+function toOptionsTable({ plugin }: Policy): string | undefined {
+  const { properties = {}, required = [] } = (plugin.definition.config ?? {}) as {
     properties?: Record<string, Option>;
     required?: string[];
   };
@@ -62,41 +76,38 @@ function toPage({ name, source, plugin, example }: Policy): string {
   const rows = Object.entries(properties).map(
     ([key, option]) => `| \`${key}\` | ${toDefault(key, option)} | ${option.description} |`,
   );
+  if (rows.length === 0) return undefined;
+  return ["| Option | Default | Description |", "|---|---|---|", ...rows].join("\n");
+}
+
+function toConfigBlock({ name, plugin, example }: Policy): string {
+  const { config = {} } = example;
   const hasConfig = Object.keys(config).length > 0;
   const entry = { plugin: `@gatewright/policies/${name}`, ...(hasConfig && { config }) };
   const reviewsPods = example.denied?.some(({ apply }) => apply?.kind === "Pod");
   const settings = example.webhook ?? (reviewsPods ? { podTemplates: "deny" } : {});
   const webhook = { ...settings, plugins: [entry] };
+  return yaml({
+    ...(plugin.definition.reads !== undefined && { cluster: {} }),
+    webhooks: { "policies.example.com": webhook },
+  });
+}
+
+function toExampleBlocks({ example }: Policy): string[] {
   const [denied] = example.denied ?? [];
   const [changed] = example.changed ?? [];
-  const file = source.slice("src/".length);
-  return `${[
-    `# ${name}`,
-    `${description}.`,
-    yaml({
-      ...(plugin.definition.reads !== undefined && { cluster: {} }),
-      webhooks: { "policies.example.com": webhook },
-    }),
-    ...(rows.length > 0 ? [["| Option | Default | Description |", "|---|---|---|", ...rows].join("\n")] : []),
-    ...(example.note === undefined ? [] : [example.note.trim()]),
-    "## Example",
-    ...(namespaceLabels === undefined
-      ? []
-      : ["In this example, the namespace has these labels:", yaml(namespaceLabels)]),
-    ...(denied === undefined
-      ? []
-      : [
-          `The policy denies ${denied.apply === undefined ? "a request to delete this object" : "this object"}:`,
-          yaml(denied.apply ?? denied.delete),
-          fence("text", denied.message),
-        ]),
-    ...(changed === undefined
-      ? []
-      : ["Given this object:", yaml(changed.apply), "The mutated object contains:", yaml(changed.to)]),
-    ...(example.alternative === undefined ? [] : ["## Without a webhook", example.alternative.trim()]),
-    "## Source",
-    `You can use [${file}](../${source}) as a starting point for a [custom plugin](../../../docs/guides/validate.md).${describeImports(source)}`,
-  ].join("\n\n")}\n`;
+  const blocks: string[] = [];
+  if (example.namespaceLabels !== undefined) {
+    blocks.push("In this example, the namespace has these labels:", yaml(example.namespaceLabels));
+  }
+  if (denied !== undefined) {
+    const subject = denied.apply === undefined ? "a request to delete this object" : "this object";
+    blocks.push(`The policy denies ${subject}:`, yaml(denied.apply ?? denied.delete), fence("text", denied.message));
+  }
+  if (changed !== undefined) {
+    blocks.push("Given this object:", yaml(changed.apply), "The mutated object contains:", yaml(changed.to));
+  }
+  return blocks;
 }
 
 /** Links the files that users need in addition if they copy a policy. */
