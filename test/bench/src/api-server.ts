@@ -1,11 +1,14 @@
 import { readFileSync } from "node:fs";
-import { installWebhooks, startControlPlane } from "@gatewright/testing/control-plane";
+import { type ControlPlane, installWebhooks, startControlPlane } from "@gatewright/testing/control-plane";
 import type { Certificate } from "./certificate.ts";
+import { formatTable } from "./markdown.ts";
 import { pod } from "./reviews.ts";
 import { startServer } from "./server-process.ts";
 import { median, spread } from "./statistics.ts";
 
+const WARM_UP_CALLS = 50;
 const CALLS = 200;
+const FIRST_PORT = 19_463;
 
 const variants = [
   { name: "no webhook", script: undefined },
@@ -27,40 +30,20 @@ export async function benchApiServer(
       method: "POST",
       body: { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
     });
+    // Round 0 is the warm-up.
     for (let round = 0; round <= rounds; round++) {
       for (const [index, { name, script }] of variants.entries()) {
         log(`API server, ${name}: round ${round} of ${rounds}`);
-        const port = 19_463 + index;
+        const port = FIRST_PORT + index;
         const server =
           script === undefined ? undefined : await startServer(name, script, [certFile, keyFile, String(port)], port);
-        const registration =
-          server === undefined
-            ? undefined
-            : await installWebhooks(plane, {
-                name: "bench",
-                webhooks: [
-                  {
-                    name: "pods.gatewright.dev",
-                    phase: "mutate",
-                    rules: [
-                      {
-                        apiGroups: [""],
-                        apiVersions: ["v1"],
-                        resources: ["pods"],
-                        operations: ["CREATE"],
-                      },
-                    ],
-                  },
-                ],
-                clientConfig: { url: `https://127.0.0.1:${port}` },
-                caBundle,
-              });
+        const registration = server && (await registerWebhook(plane, port, caBundle));
         try {
-          await createPods(plane, 50);
-          const taken = await createPods(plane, CALLS);
+          await createPods(plane, WARM_UP_CALLS);
+          const latencies = await createPods(plane, CALLS);
           if (round > 0) {
-            times[index]?.p50.push(median(taken));
-            times[index]?.p99.push(taken.toSorted((a, b) => a - b)[Math.floor(CALLS * 0.99)] as number);
+            times[index]?.p50.push(median(latencies));
+            times[index]?.p99.push(latencies.toSorted((a, b) => a - b)[Math.floor(CALLS * 0.99)] as number);
           }
         } finally {
           await registration?.unregister();
@@ -71,32 +54,41 @@ export async function benchApiServer(
   } finally {
     await plane.stop();
   }
-  const without = times[0]?.p50 ?? [];
-  return [
-    `### Latency through a real kube-apiserver: ${CALLS} dry-run Pod creations, one at a time`,
-    "",
-    "| Webhook | p50 (ms) | p99 (ms) | Added p50 latency (ms) |",
-    "|---|---|---|---|",
-    ...times.map(({ p50, p99 }, index) => {
-      const above = p50.map((value, round) => value - (without[round] ?? Number.NaN));
-      const cells = [variants[index]?.name, spread(p50), spread(p99), index === 0 ? "" : spread(above)];
-      return `| ${cells.join(" | ")} |`;
-    }),
-    "",
-  ].join("\n");
+  const baseline = times[0]?.p50 ?? [];
+  const rows = times.map(({ p50, p99 }, index) => {
+    const added = p50.map((value, round) => value - (baseline[round] ?? Number.NaN));
+    return [variants[index]?.name ?? "", spread(p50), spread(p99), index === 0 ? "" : spread(added)];
+  });
+  const title = `Latency through a real kube-apiserver: ${CALLS} dry-run Pod creations, one at a time`;
+  return formatTable(title, ["Webhook", "p50 (ms)", "p99 (ms)", "Added p50 latency (ms)"], rows);
+}
+
+function registerWebhook(plane: ControlPlane, port: number, caBundle: string) {
+  return installWebhooks(plane, {
+    name: "bench",
+    webhooks: [
+      {
+        name: "pods.gatewright.dev",
+        phase: "mutate",
+        rules: [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }],
+      },
+    ],
+    clientConfig: { url: `https://127.0.0.1:${port}` },
+    caBundle,
+  });
 }
 
 /** Creates Pods one after another, and returns the milliseconds for each. */
-async function createPods(plane: Awaited<ReturnType<typeof startControlPlane>>, count: number): Promise<number[]> {
-  const taken: number[] = [];
+async function createPods(plane: ControlPlane, count: number): Promise<number[]> {
+  const latencies: number[] = [];
   for (let index = 0; index < count; index++) {
     const started = performance.now();
     const { status, text } = await plane.request("/api/v1/namespaces/default/pods?dryRun=All", {
       method: "POST",
       body: pod(4, `bench-${index}`),
     });
-    taken.push(performance.now() - started);
+    latencies.push(performance.now() - started);
     if (status !== 201) throw new Error(`the API server returned ${status}: ${text}`);
   }
-  return taken;
+  return latencies;
 }

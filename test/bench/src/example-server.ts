@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { sendLoad } from "./load.ts";
+import { formatTable } from "./markdown.ts";
 import { type OtherCheckout, REPOSITORY } from "./other-checkout.ts";
 import { PATH, sizes } from "./reviews.ts";
 import { startProgram } from "./server-process.ts";
@@ -41,14 +42,11 @@ export async function benchExampleServer(
       }
     }
   }
-  return [
-    "### Peak memory of the example server without a cluster",
-    "",
-    `| Server | MB after startup | MB after ${REVIEWS} reviews of each size |`,
-    "|---|---|---|",
-    ...variants.map(({ name, idle, peaks }) => `| ${name} | ${spread(idle, 0)} | ${spread(peaks, 0)} |`),
-    "",
-  ].join("\n");
+  return formatTable(
+    "Peak memory of the example server without a cluster",
+    ["Server", "MB after startup", `MB after ${REVIEWS} reviews of each size`],
+    variants.map(({ name, idle, peaks }) => [name, spread(idle, 0), spread(peaks, 0)]),
+  );
 }
 
 function getArguments(checkout: string): string[] {

@@ -5,8 +5,12 @@ import { promiseHooks } from "node:v8";
 import { createServer } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import type { Certificate } from "./certificate.ts";
+import { formatTable } from "./markdown.ts";
 import { PATH, review } from "./reviews.ts";
 import { median } from "./statistics.ts";
+
+/** Odd, so that the median is a whole number. */
+const ROUNDS = 101;
 
 /** Counts the promises that one review creates. Unlike timings, this has no noise. Returns a Markdown table. */
 export async function countPromises({ certFile, keyFile }: Certificate): Promise<string> {
@@ -22,7 +26,7 @@ export async function countPromises({ certFile, keyFile }: Certificate): Promise
     });
     const agent = new Agent({ keepAlive: true, ca: readFileSync(certFile) });
     const counts: number[] = [];
-    for (let round = 0; round < 101; round++) {
+    for (let round = 0; round < ROUNDS; round++) {
       const sent = request(server.url + PATH, {
         method: "POST",
         headers: { "content-type": "application/json" },
@@ -34,12 +38,12 @@ export async function countPromises({ certFile, keyFile }: Certificate): Promise
       sent.once("response", stop);
       const [response] = await responded;
       await once(response.resume(), "end");
-      // Our own `await` creates one.
+      // Don't count the promise that our own `await` creates.
       counts.push(count - 1);
     }
     agent.destroy();
     await server.close();
-    rows.push(`| run-as-nonroot${watchdog ? "" : " without the watchdog"} | ${median(counts)} |`);
+    rows.push([`run-as-nonroot${watchdog ? "" : " without the watchdog"}`, String(median(counts))]);
   }
-  return ["### Promises per review", "", "| Server | Promises |", "|---|---|", ...rows, ""].join("\n");
+  return formatTable("Promises per review", ["Server", "Promises"], rows);
 }

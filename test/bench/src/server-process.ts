@@ -5,6 +5,7 @@ import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 
 const STARTUP_TIMEOUT_MS = 120_000;
+const CLOCK_TICKS_PER_SECOND = 100;
 
 /** A server under test, in its own process and on its own core. */
 export interface ServerProcess {
@@ -18,9 +19,11 @@ export interface ServerProcess {
 }
 
 /** The CPU cores for servers and for the load. Undefined if processes cannot be pinned to cores. */
-export const cores: { server: string; load: string } | undefined = pinnable() ? { server: "0", load: "1" } : undefined;
+export const cores: { server: string; load: string } | undefined = canPinToCores()
+  ? { server: "0", load: "1" }
+  : undefined;
 
-function pinnable(): boolean {
+function canPinToCores(): boolean {
   try {
     execFileSync("taskset", ["-c", "0,1", "true"], { stdio: "ignore" });
     return true;
@@ -65,15 +68,15 @@ export async function startProgram(
   const child = spawn(command, rest, { ...options, stdio: ["ignore", "pipe", "inherit"] });
   const exited = new Promise<void>((resolve) => child.once("exit", () => resolve()));
   const timeout = setTimeout(() => child.kill("SIGKILL"), STARTUP_TIMEOUT_MS);
-  await listening(child, name, readyLine).finally(() => clearTimeout(timeout));
+  await untilListening(child, name, readyLine).finally(() => clearTimeout(timeout));
   const proc = (file: string) => readFileSync(`/proc/${child.pid}/${file}`, "utf8");
   return {
     name,
     port,
     cpuSeconds() {
-      // proc(5): utime and stime are fields 14 and 15. Field 2 may contain spaces.
+      // proc(5): utime and stime are fields 14 and 15. Start at field 3, because field 2 may contain spaces.
       const fields = proc("stat").split(") ")[1]?.split(" ") ?? [];
-      return (Number(fields[11]) + Number(fields[12])) / 100;
+      return (Number(fields[11]) + Number(fields[12])) / CLOCK_TICKS_PER_SECOND;
     },
     peakMegabytes: () => Number(/VmHWM:\s+(\d+) kB/.exec(proc("status"))?.[1]) / 1024,
     stop() {
@@ -83,7 +86,7 @@ export async function startProgram(
   };
 }
 
-function listening(child: ChildProcess, name: string, readyLine: string): Promise<void> {
+function untilListening(child: ChildProcess, name: string, readyLine: string): Promise<void> {
   return new Promise((resolve, reject) => {
     // Lines of the server's log may come first.
     createInterface({ input: child.stdout as Readable }).on("line", (line) => {

@@ -1,4 +1,5 @@
 import type { Certificate } from "./certificate.ts";
+import { formatTable } from "./markdown.ts";
 import { compileServer, type OtherCheckout } from "./other-checkout.ts";
 import { startServer } from "./server-process.ts";
 import { median, spread } from "./statistics.ts";
@@ -25,21 +26,15 @@ export async function benchStart(
     for (const { name, script, times } of variants) {
       const started = performance.now();
       const server = await startServer(name, script, [certFile, keyFile, String(PORT)], PORT);
-      // The first round fills the page cache.
+      // Discard the first round, which fills the page cache.
       if (round > 0) times.push(performance.now() - started);
       await server.stop();
     }
   }
   const koa = variants[0]?.times ?? [];
-  return [
-    "### Startup time",
-    "",
-    "| Server | ms | Ratio to Koa |",
-    "|---|---|---|",
-    ...variants.map(({ name, times }, index) => {
-      const ratios = times.map((time, round) => time / (koa[round] as number));
-      return `| ${name} | ${median(times).toFixed(0)} | ${index === 0 ? "1" : spread(ratios)} |`;
-    }),
-    "",
-  ].join("\n");
+  const rows = variants.map(({ name, times }, index) => {
+    const ratios = times.map((time, round) => time / (koa[round] as number));
+    return [name, median(times).toFixed(0), index === 0 ? "1" : spread(ratios)];
+  });
+  return formatTable("Startup time", ["Server", "ms", "Ratio to Koa"], rows);
 }

@@ -26,7 +26,7 @@ export interface AuditEvent {
 
 let starting: Promise<AuditedCluster> | undefined;
 
-/** Starts the control plane at the first call, because the start takes seconds and 400 MB of memory. */
+/** Starts the control plane on first use and then shares it, because each one takes seconds and 400 MB of memory. */
 export function sharedCluster(): Promise<AuditedCluster> {
   starting ??= start();
   return starting;
@@ -54,7 +54,7 @@ async function start(): Promise<AuditedCluster> {
     folder,
     async auditEvents() {
       const lines = (await readFile(log, "utf8")).split("\n");
-      // The text after the last newline is an incomplete event.
+      // Drop the text after the last newline, which is an incomplete event.
       return lines.slice(0, -1).map((line) => JSON.parse(line) as AuditEvent);
     },
   };

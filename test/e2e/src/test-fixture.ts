@@ -52,10 +52,10 @@ export function useTestBed(): TestBed {
   let cluster: Cluster | undefined;
   let namespace: string | undefined;
   let inTest = false;
-  const ofTest: (() => Promise<void>)[] = [];
-  const ofSuite: (() => Promise<void>)[] = [];
-  const end = async (list: (() => Promise<void>)[]) => {
-    for (const close of list.splice(0).toReversed()) await close();
+  const testCleanups: (() => Promise<void>)[] = [];
+  const suiteCleanups: (() => Promise<void>)[] = [];
+  const cleanUp = async (cleanups: (() => Promise<void>)[]) => {
+    for (const close of cleanups.splice(0).toReversed()) await close();
   };
 
   before("make a namespace", async () => {
@@ -68,9 +68,9 @@ export function useTestBed(): TestBed {
   });
   afterEach("end the test's servers", async () => {
     inTest = false;
-    await end(ofTest);
+    await cleanUp(testCleanups);
   });
-  after("end the suite's servers", () => end(ofSuite));
+  after("end the suite's servers", () => cleanUp(suiteCleanups));
 
   const bed: TestBed = {
     get cluster() {
@@ -91,7 +91,7 @@ export function useTestBed(): TestBed {
       return body;
     },
     async serve(plugins, { webhook = webhookName, registration, server, ...options } = {}) {
-      const list = inTest ? ofTest : ofSuite;
+      const cleanups = inTest ? testCleanups : suiteCleanups;
       const served = await createServer({
         port: 0,
         log: "silent",
@@ -100,9 +100,9 @@ export function useTestBed(): TestBed {
         ...server,
         webhooks: { [webhook]: { plugins, ...options } },
       });
-      list.push(() => served.close());
+      cleanups.push(() => served.close());
       const { unregister } = await registerServer(bed.plane, served, registration);
-      list.push(unregister);
+      cleanups.push(unregister);
       return served;
     },
   };

@@ -131,7 +131,7 @@ imageGCLowThresholdPercent: 95
 # The signature test pulls busybox under another name. After that, the kubelet would no longer trust the preloaded image.
 imagePullCredentialsVerificationPolicy: NeverVerify
 C
-  # kube-proxy ends if this file is written again.
+  # Write this file only once, because kube-proxy exits when it changes.
   [ -e "$folder/kube-proxy.yaml" ] || cat >"$folder/kube-proxy.yaml" <<C
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
@@ -154,7 +154,7 @@ for node in 1 2; do
   enter=$([ $node = 1 ] || echo nsenter --net=/run/netns/node-2)
   start kubelet-$node $enter kubelet --config="$cache/nodes/$node/kubelet.yaml" --kubeconfig=node-$node.kubeconfig \
     --root-dir="$state/node-$node/kubelet" --hostname-override=node-$node --node-ip="$nodes.$node"
-  # Each kubelet replaces the same socket for device plugins. If both do it at the same time, one of them ends.
+  # Start the kubelets one at a time. Both replace the same device plugin socket, and one exits if they race.
   wait_for sh -c "$enter ss -xlp | grep 'device-plugins/kubelet.sock.*pid=$(cat "$run/kubelet-$node.pid"),'"
   start kube-proxy-$node $enter kube-proxy --config="$cache/nodes/$node/kube-proxy.yaml"
 done

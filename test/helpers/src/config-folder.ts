@@ -10,14 +10,14 @@ import { ConfigurationError } from "@gatewright/core";
  * suite.
  */
 export function configFolders(): (files: Record<string, string | Uint8Array>) => Promise<string> {
-  const made: string[] = [];
+  const folders: string[] = [];
   after(async () => {
-    for (const folder of made) await rm(folder, { recursive: true, force: true });
+    for (const folder of folders) await rm(folder, { recursive: true, force: true });
   });
   return async (files) => {
     // Modules are identified by their real path, and the temporary folder can be a symbolic link.
     const folder = await realpath(await mkdtemp(join(tmpdir(), "gatewright-config-")));
-    made.push(folder);
+    folders.push(folder);
     for (const [name, content] of Object.entries(files)) {
       await mkdir(dirname(join(folder, name)), { recursive: true });
       await writeFile(join(folder, name), content);

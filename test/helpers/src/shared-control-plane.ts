@@ -20,8 +20,8 @@ after("stop the shared control planes", async () => {
 });
 
 /**
- * Returns a control plane for a test file. Files with the same options use the same one, because its start takes
- * seconds. For each file, its objects are as they were after the start.
+ * Returns a control plane for a test file. Files with the same options share one, because startup takes seconds. Its
+ * objects are reset to their initial state for each file.
  *
  * @param file - the `import.meta.filename` of the test file
  */
@@ -44,21 +44,21 @@ async function start(options: ControlPlaneOptions, file: string): Promise<Shared
 }
 
 /** Matches the keys of objects that the control plane itself creates or changes at any time. */
-const OWN =
+const VOLATILE_KEYS =
   /^\/registry\/(?:events|leases|masterleases|ranges|serviceaccounts\/kube-system|flowschemas|prioritylevelconfigurations|apiregistration\.k8s\.io)\//;
 
 /** Deletes and restores objects in etcd, because the API would first run finalizers and webhooks. */
 async function reset({ plane, objects }: SharedPlane): Promise<void> {
-  const added = async () => [...(await readObjects(plane)).keys()].filter((key) => !objects.has(key));
-  // Controllers can create an object again until its owner is deleted, too.
-  for (let keys = await added(); keys.length > 0; keys = await added()) {
+  const listAddedKeys = async () => [...(await readObjects(plane)).keys()].filter((key) => !objects.has(key));
+  // Repeat until nothing is left, because a controller can recreate an object until its owner is deleted too.
+  for (let keys = await listAddedKeys(); keys.length > 0; keys = await listAddedKeys()) {
     for (const key of keys) await callEtcd(plane, "deleterange", { key: encode(key) });
   }
   const now = await readObjects(plane);
   for (const [key, value] of objects) {
     if (now.get(key) !== value) await callEtcd(plane, "put", { key: encode(key), value });
   }
-  // Such a list contains all changes, so the API server has received them from etcd.
+  // Wait for the API server to catch up with etcd: a consistent list returns only once it includes all changes.
   for (const path of LISTS) await plane.request(path);
 }
 
@@ -71,12 +71,12 @@ const LISTS = [
   `${ADMISSION}/validatingwebhookconfigurations`,
 ];
 
-/** Returns the encoded objects in etcd, by their keys, except those that `OWN` matches. */
+/** Returns the encoded objects in etcd, by their keys, except those that `VOLATILE_KEYS` matches. */
 async function readObjects(plane: ControlPlane): Promise<Map<string, string>> {
   const range = { key: encode("/registry/"), range_end: encode("/registry0") };
   const { kvs = [] } = await callEtcd(plane, "range", range);
   const objects = kvs.map(({ key, value = "" }) => [decode(key), value] as const);
-  return new Map(objects.filter(([key]) => !OWN.test(key)));
+  return new Map(objects.filter(([key]) => !VOLATILE_KEYS.test(key)));
 }
 
 interface EtcdResponse {
@@ -86,8 +86,8 @@ interface EtcdResponse {
 /** Calls the JSON gateway of etcd. Keys and values are in base64. */
 async function callEtcd(plane: ControlPlane, call: string, body: object): Promise<EtcdResponse> {
   const target = { socketPath: plane.etcdSocket, path: `/v3/kv/${call}`, method: "POST" };
-  const asking = request({ ...target, agent: false }).end(JSON.stringify(body));
-  const [response] = (await once(asking, "response")) as [IncomingMessage];
+  const outgoing = request({ ...target, agent: false }).end(JSON.stringify(body));
+  const [response] = (await once(outgoing, "response")) as [IncomingMessage];
   const payload = await text(response);
   if (response.statusCode === 200) return JSON.parse(payload) as EtcdResponse;
   throw new Error(`etcd returns ${response.statusCode}: ${payload}`);

@@ -25,84 +25,103 @@ export interface TcpProxy extends AsyncDisposable {
  * Data that is held back is sent later, in order. This is like TCP, which sends lost data again.
  */
 export async function startTcpProxy(target: number): Promise<TcpProxy> {
-  /** The open sockets, each with the data that waits for the socket. */
-  const lanes = new Map<Socket, Lane>();
-  let isHeld = false;
-  let isClosed = false;
-  let server: Server | undefined;
-  let port = 0;
+  const proxy = new ProxyServer(target);
+  await proxy.forward();
+  return proxy;
+}
 
-  const accept = (client: Socket) => {
-    const peer = connect({ host: "127.0.0.1", port: target, allowHalfOpen: true });
-    for (const [from, to] of [
-      [client, peer],
-      [peer, client],
-    ] as const) {
-      const lane = createLane(to, () => isHeld);
-      lanes.set(to, lane);
-      to.once("close", () => lanes.delete(to));
-      from.setNoDelay(true);
-      from.on("data", (chunk: Buffer) => lane.push(chunk));
-      from.once("end", () => lane.push("end"));
-      // The other side gets a reset instead of the error.
-      from.on("error", () => lane.push("reset"));
-    }
-  };
-  const listenOnce = async () => {
-    const starting = createServer({ allowHalfOpen: true, noDelay: true }, accept);
-    starting.listen(port, "127.0.0.1");
-    await once(starting, "listening");
-    server = starting;
-    port = (starting.address() as AddressInfo).port;
-  };
-  const listen = async () => {
-    // An outgoing connection of another process may use the port for a moment, because the port is ephemeral.
-    for (let attempt = 0; server === undefined; attempt++) {
+const MAX_LISTEN_RETRIES = 50;
+
+class ProxyServer implements TcpProxy {
+  port = 0;
+  readonly #target: number;
+  /** The open sockets, each with the data that has yet to be written to it. */
+  readonly #queues = new Map<Socket, WriteQueue>();
+  #isHeld = false;
+  #isClosed = false;
+  #server: Server | undefined;
+
+  constructor(target: number) {
+    this.#target = target;
+  }
+
+  forward(): Promise<void> {
+    return this.#open({ isHeld: false });
+  }
+
+  blackHole(): Promise<void> {
+    return this.#open({ isHeld: true });
+  }
+
+  async refuse(): Promise<void> {
+    if (!this.#server) return;
+    const closed = once(this.#server.close(), "close");
+    this.#server = undefined;
+    for (const socket of this.#queues.keys()) reset(socket);
+    await closed;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.refuse();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #open({ isHeld }: { isHeld: boolean }): Promise<void> {
+    if (this.#isClosed) throw new Error(`the proxy on port ${this.port} is closed`);
+    this.#isHeld = isHeld;
+    await this.#ensureListening();
+    for (const queue of this.#queues.values()) queue.flush();
+  }
+
+  async #ensureListening(): Promise<void> {
+    // The port is ephemeral, so retry if another process is briefly using it for an outgoing connection.
+    for (let attempt = 0; this.#server === undefined; attempt++) {
       try {
-        await listenOnce();
+        await this.#listen();
       } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE" || attempt >= 50) throw error;
+        if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE" || attempt >= MAX_LISTEN_RETRIES) throw error;
         await delay(100);
       }
     }
-  };
-  const become = async (held: boolean) => {
-    if (isClosed) throw new Error(`the proxy on port ${port} is closed`);
-    isHeld = held;
-    await listen();
-    for (const lane of lanes.values()) lane.flush();
-  };
-  const refuse = async () => {
-    if (!server) return;
-    const closed = once(server.close(), "close");
-    server = undefined;
-    for (const socket of lanes.keys()) reset(socket);
-    await closed;
-  };
-  const close = async () => {
-    isClosed = true;
-    await refuse();
-  };
-  await listen();
-  return {
-    port,
-    forward: () => become(false),
-    blackHole: () => become(true),
-    refuse,
-    close,
-    [Symbol.asyncDispose]: close,
-  };
+  }
+
+  async #listen(): Promise<void> {
+    const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => {
+      const peer = connect({ host: "127.0.0.1", port: this.#target, allowHalfOpen: true });
+      this.#pipe(client, peer);
+      this.#pipe(peer, client);
+    });
+    server.listen(this.port, "127.0.0.1");
+    await once(server, "listening");
+    this.#server = server;
+    this.port = (server.address() as AddressInfo).port;
+  }
+
+  #pipe(from: Socket, to: Socket): void {
+    const queue = createWriteQueue(to, () => this.#isHeld);
+    this.#queues.set(to, queue);
+    to.once("close", () => this.#queues.delete(to));
+    from.setNoDelay(true);
+    from.on("data", (chunk: Buffer) => queue.push(chunk));
+    from.once("end", () => queue.push("end"));
+    // The other side gets a reset instead of the error.
+    from.on("error", () => queue.push("reset"));
+  }
 }
 
 /** Data, the end of one direction, or the reset of the connection. */
 type Chunk = Buffer | "end" | "reset";
 
-interface Lane {
+interface WriteQueue {
   push(chunk: Chunk): void;
   flush(): void;
 }
 
-function createLane(to: Socket, isHeld: () => boolean): Lane {
+function createWriteQueue(to: Socket, isHeld: () => boolean): WriteQueue {
   const waiting: Chunk[] = [];
   const flush = () => {
     while (waiting.length > 0 && !isHeld()) deliver(to, waiting.shift() as Chunk);

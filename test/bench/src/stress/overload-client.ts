@@ -25,7 +25,7 @@ const agent = new Agent({
   maxFreeSockets: Infinity,
   rejectUnauthorized: false,
   secureContext: createSecureContext(),
-  // An API server does not resume TLS sessions.
+  // Disable TLS session resumption, which an API server doesn't use either.
   maxCachedSessions: 0,
 });
 

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Certificate } from "../certificate.ts";
+import { formatTable } from "../markdown.ts";
 import { pinned, startServer } from "../server-process.ts";
 
 /** A row of the table. `awaits` names a webhook of busy-server.ts. */
@@ -24,18 +25,9 @@ const PORT = 18_600;
 const run = promisify(execFile);
 
 /** Measures a server that gets more reviews than it can handle. Returns a table in Markdown. */
-export async function benchOverload(
-  certificate: Certificate,
-  log: (line: string) => void,
-  rows = overloads,
-): Promise<string> {
-  const lines = [
-    "### Overload: a plugin that uses 25 ms of CPU time, and clients that time out after 10 s",
-    "",
-    "| Clients | The plugin first awaits | Successful reviews/s | `/readyz` within 3 s | Reviews on new connections |",
-    "|---|---|---|---|---|",
-  ];
-  for (const overload of rows) {
+export async function benchOverload(certificate: Certificate, log: (line: string) => void): Promise<string> {
+  const rows: string[][] = [];
+  for (const overload of overloads) {
     log(`overload: ${overload.clients} clients, the plugin awaits ${overload.awaits}`);
     const server = await startServer(
       "busy server",
@@ -44,12 +36,22 @@ export async function benchOverload(
       PORT,
     );
     try {
-      lines.push(`| ${[overload.clients, overload.awaits, ...(await measure(overload))].join(" | ")} |`);
+      rows.push([String(overload.clients), overload.awaits, ...(await measure(overload))]);
     } finally {
       await server.stop();
     }
   }
-  return `${lines.join("\n")}\n`;
+  return formatTable(
+    "Overload: a plugin that uses 25 ms of CPU time, and clients that time out after 10 s",
+    [
+      "Clients",
+      "The plugin first awaits",
+      "Successful reviews/s",
+      "`/readyz` within 3 s",
+      "Reviews on new connections",
+    ],
+    rows,
+  );
 }
 
 /** Each kind of client has its own process, so that the handshakes of the load do not delay the probes. */

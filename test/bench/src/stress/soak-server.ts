@@ -46,7 +46,7 @@ const copier = definePlugin({
   },
 });
 
-/** Computes for ever if the name of a Pod says so. */
+/** Blocks the event loop forever if the Pod's name starts with `loop` or `regexp`. */
 const stuck = definePlugin({
   name: "stuck",
   validate: {

@@ -36,7 +36,7 @@ interface Soak extends Addresses {
 /**
  * Runs the soak, and prints a row of a table after each round.
  *
- * @param reviews - the lowest number of reviews. The load also goes on until the API server has restarted
+ * @param reviews - the minimum number of reviews. The load also continues until the API server has restarted
  * @throws Error if memory or handles grow, an ordinary review fails, or the cache or the Lease stops
  */
 export async function soak(reviews: number): Promise<void> {
@@ -46,7 +46,7 @@ export async function soak(reviews: number): Promise<void> {
   const logFile = join(folder, "server.log");
   const log = openSync(logFile, "w");
   const child = fork(new URL("soak-server.ts", import.meta.url), [certFile, keyFile, plane.kubeconfig], {
-    // Under load, V8 would enlarge its young generation by more than 100 MB, which looks like a leak.
+    // Cap the young generation, which would otherwise grow by more than 100 MB under load and look like a leak.
     execArgv: ["--expose-gc", "--max-semi-space-size=16"],
     stdio: ["ignore", log, log, "ipc"],
   });
@@ -115,7 +115,7 @@ function expectNoGrowth(usages: readonly Usage[]): void {
 
 async function restart({ apiServer }: ControlPlane): Promise<void> {
   await apiServer.stop();
-  // After 10 s, the caches are stale and the server has given up its Lease.
+  // Stay down for more than 10 s, so that the caches go stale and the server gives up its Lease.
   await delay(12_000);
   await apiServer.start();
 }
@@ -148,7 +148,7 @@ async function expectCacheAndLease(server: Soak, round: number): Promise<void> {
     ? plane.request(configMaps, { body })
     : plane.request(`${configMaps}/round`, { method: "PUT", body }));
   const conditions = {
-    // Without its cache, the plugin would get the right response from the API server.
+    // Check the metric too, because a plugin with a stale cache would get the right value from the API server.
     "current caches": async () => {
       const metrics = await (await fetch(`http://127.0.0.1:${metricsPort}/metrics`)).text();
       return metrics.includes('gatewright_cluster_cache_stale{resource="v1/configmaps"} 0');

@@ -1,6 +1,7 @@
 import type { Certificate } from "../certificate.ts";
 import { checkReview } from "../check-response.ts";
 import { type Amount, sendLoad } from "../load.ts";
+import { formatTable } from "../markdown.ts";
 import { review } from "../reviews.ts";
 import { type ServerProcess, startServer } from "../server-process.ts";
 import { median, spread } from "../statistics.ts";
@@ -33,15 +34,14 @@ export async function benchWaitingPlugin(
       if (round > 0) results.push(result);
     }
     const throughput = (key: "koa" | "ours") => median(results.map((result) => result[key])).toFixed(0);
-    return [
-      `### Throughput of a plugin that awaits 20 ms, with ${CONNECTIONS} clients`,
-      "",
-      "| Server | Reviews/s | Ratio to plain Koa |",
-      "|---|---|---|",
-      `| plain Koa | ${throughput("koa")} | 1 |`,
-      `| Gatewright | ${throughput("ours")} | ${spread(results.map((result) => result.ours / result.koa))} |`,
-      "",
-    ].join("\n");
+    return formatTable(
+      `Throughput of a plugin that awaits 20 ms, with ${CONNECTIONS} clients`,
+      ["Server", "Reviews/s", "Ratio to plain Koa"],
+      [
+        ["plain Koa", throughput("koa"), "1"],
+        ["Gatewright", throughput("ours"), spread(results.map((result) => result.ours / result.koa))],
+      ],
+    );
   } finally {
     for (const server of servers) await server.stop();
   }

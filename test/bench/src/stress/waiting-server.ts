@@ -25,7 +25,7 @@ if (kind === "koa") {
     await delay(20);
     ctx.body = { apiVersion, kind: "AdmissionReview", response: { uid: request.uid, allowed: true } };
   });
-  // The load generator resets its connections at the end of a round.
+  // Don't log the connection resets that the load generator causes at the end of a round.
   app.silent = true;
   const handle = app.callback();
   createHttpsServer({ cert: readFileSync(cert), key: readFileSync(key) }, (req, res) => void handle(req, res)).listen(

@@ -35,7 +35,9 @@ export async function runTester(example: Example, hasBypass: boolean, namespace 
   }
   const messages: string[] = [];
   const { warn } = console;
-  console.warn = (note: string) => void (note.includes("the edit and admin roles") && messages.push(note));
+  console.warn = (note: string) => {
+    if (note.includes("the edit and admin roles")) messages.push(note);
+  };
   try {
     for (const test of tests) await test({ skip() {} }).catch((error: Error) => messages.push(error.message));
   } finally {

@@ -12,7 +12,7 @@ export async function buildImage(
   sh: (commands: string, cwd: string) => Promise<unknown>,
 ): Promise<string> {
   const read = (file: string) => readFileSync(join(project, file), "utf8");
-  const ignored = (read(".dockerignore").match(/^[^#\n].*/gm) ?? []).map(toExpression);
+  const ignored = (read(".dockerignore").match(/^[^#\n].*/gm) ?? []).map(ignorePatternToRegExp);
   const filter = (path: string) => !ignored.some((expression) => expression.test(relative(project, path)));
   cpSync(project, image, { recursive: true, filter });
   const dockerfile = read("Dockerfile").replaceAll("\\\n", "");
@@ -21,7 +21,7 @@ export async function buildImage(
   return /^ENTRYPOINT .*"\/app\/(.+)"\]$/m.exec(dockerfile)?.[1] ?? expect.fail("the Dockerfile starts no file");
 }
 
-function toExpression(pattern: string): RegExp {
+function ignorePatternToRegExp(pattern: string): RegExp {
   expect(pattern, "a pattern that all builders read in the same way").to.match(/^\*\*\/[\w.*-]+$/);
   return new RegExp(`(?:^|/)${pattern.slice(3).replaceAll(".", "\\.").replaceAll("*", "[^/]*")}$`);
 }

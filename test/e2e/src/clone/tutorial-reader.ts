@@ -35,7 +35,7 @@ export function createReader(root: string): Reader {
   const { NODE_PATH: _, INIT_CWD: __, PATH = "", ...inherited } = process.env;
   const path = PATH.split(delimiter).filter((entry) => !entry.startsWith(resolve(".")));
   const env: NodeJS.ProcessEnv = { ...inherited, PATH: path.join(delimiter) };
-  /** Assignments of earlier blocks, which a terminal keeps. */
+  /** Variable assignments from earlier blocks, which are replayed because each block runs in a new shell. */
   let variables = "";
 
   async function sh(commands: string, cwd = project): Promise<string> {
@@ -63,7 +63,7 @@ export function createReader(root: string): Reader {
     for (const entry of session.split(/^\$ /m).slice(1)) {
       const [command = "", ...lines] = entry.split("\n");
       const run = () => sh(`${command} || true`);
-      // A reader is slower than the API server, which needs a moment to use a new conversion webhook.
+      // Wait for the API server to pick up a new conversion webhook. A human reader is too slow to notice the delay.
       if (command.startsWith("kubectl get")) await waitUntil(() => sh(command), { what: command, timeoutMs: 60_000 });
       expect(toLine(await run()), command).to.equal(toLine(lines.join("\n")));
     }
@@ -73,7 +73,8 @@ export function createReader(root: string): Reader {
     const [, name, isContinued] = /^(?:#|\/\/) (\S+?)(, continued)?\n/.exec(code) ?? [];
     const file = join(folder, name ?? expect.fail(`the block in line ${line} of its section names no file`));
     mkdirSync(dirname(file), { recursive: true });
-    (isContinued ? appendFileSync : writeFileSync)(file, code);
+    if (isContinued) appendFileSync(file, code);
+    else writeFileSync(file, code);
   }
 
   async function follow(step: number, runCommands: (commands: string) => Promise<unknown> = step === 1 ? create : sh) {

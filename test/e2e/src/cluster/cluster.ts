@@ -10,7 +10,7 @@ const ownKubeconfig = join(ownCluster, "kubeconfig");
 
 /** Shell commands that depend on the kind of cluster. */
 interface ClusterCommands {
-  /** Loads an image of Docker into all nodes. The image's name is added at the end. */
+  /** Loads a Docker image into all nodes. Append the image's name. */
   loadImage?: string;
   /** Stops all nodes at the same time, and starts them again. */
   cutPower?: string;
@@ -37,7 +37,7 @@ export async function sh(commands: string, cwd?: string): Promise<string> {
 
 /** Uses the cluster in `KUBECONFIG`, or starts one on this machine. */
 export async function openCluster(): Promise<ClusterCommands> {
-  // With this variable, npm names the folder in which its user is, and gatewright looks for files there.
+  // Unset the directory from which npm was run, because gatewright would look for its files there.
   delete process.env["INIT_CWD"];
   process.env["PATH"] = `${resolve("test/e2e/node_modules/.bin")}:${process.env["PATH"]}`;
   process.env["KUBECONFIG"] ??= ownKubeconfig;
@@ -67,7 +67,8 @@ export async function openCluster(): Promise<ClusterCommands> {
 
 /** Builds the image of the Dockerfile. */
 export async function buildImage(tag: string): Promise<void> {
-  // test/helpers/cluster/build.sh creates local base images, which have no digests. BuildKit needs a plugin.
+  // Strip the digests, which the base images from test/helpers/cluster/build.sh lack. Avoid BuildKit, which needs a
+  // plugin.
   const isOwn = process.env["KUBECONFIG"] === ownKubeconfig;
   const dockerfile = "sed -E 's/@sha256:[0-9a-f]+//; s/--platform=[^ ]+ //' Dockerfile";
   await sh(

@@ -22,7 +22,7 @@ export async function createPods(cluster: ClusterConnection, namespace: string, 
   const result: Writes = { writes: 0, failed: 0, unreviewed: 0, slowest: 0, messages: new Map() };
   const note = (kind: "failed" | "unreviewed", message: string) => {
     result[kind]++;
-    // Equal messages differ in review ids and ports.
+    // Mask review IDs and ports, so that otherwise identical messages are counted together.
     const key = message.replaceAll(/[0-9a-f-]{36}|:\d+(?=->)/g, "…");
     result.messages.set(key, (result.messages.get(key) ?? 0) + 1);
   };

@@ -1,4 +1,4 @@
-// Reviews with the highest costs for a server: the maximum number of values, in different shapes.
+// Worst-case reviews: the maximum number of values, in different shapes.
 
 /**
  * Number of commas, colons and opening brackets in each of two objects. Together, they have nearly as many as
@@ -38,7 +38,7 @@ export function review(operation: "CREATE" | "UPDATE", containers: string): Buff
   );
 }
 
-/** Reviews with the highest costs for a server, by name. */
+/** The reviews that are most expensive to handle, by name. */
 export const largestReviews: ReadonlyMap<string, () => Buffer> = new Map([
   ...Object.entries(shapes).map(([shape, containers]) => [shape, () => review("UPDATE", containers())] as const),
   // run-as-nonroot changes each container, so the response has 11 MB.

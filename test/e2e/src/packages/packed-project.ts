@@ -33,7 +33,7 @@ export function createFolder(): PackedProject {
   const root = realpathSync(mkdtempSync(join(tmpdir(), "gatewright-project-")));
   const folder = join(root, "project");
   mkdirSync(folder);
-  const env = strangersEnv();
+  const env = createIsolatedEnv();
   async function run(command: string, ...args: string[]) {
     let output = "";
     const child = execFile(command, args, { cwd: folder, env });
@@ -65,7 +65,7 @@ export function copyProject(source: string): PackedProject {
 }
 
 /** Returns an environment in which this version of Node is first on the PATH, and the workspace's tools are missing. */
-function strangersEnv(): NodeJS.ProcessEnv {
+function createIsolatedEnv(): NodeJS.ProcessEnv {
   const { NODE_PATH: _, ...env } = process.env;
   const workspace = resolve(".");
   const path = (env["PATH"] ?? "").split(delimiter).filter((entry) => !entry.startsWith(workspace));

@@ -31,30 +31,6 @@ interface Metadata {
 
 type TenancyConfig = Parameters<typeof namespaceTenancy>[0];
 
-/**
- * A server with namespace-tenancy, which has the permissions that `gatewright manifests` gives it, and registers itself. The
- * API server calls it at a URL of this machine. Users are in the group `tenants`, which may create namespaces.
- */
-export interface InstalledTenancy {
-  readonly plane: ControlPlane;
-  /** Sends a request as any user, by impersonation. */
-  request(user: string, path: string, request?: ApiRequest): Promise<ApiResponse>;
-  /** Creates a namespace as a user, who then owns it. Waits until the server has given the user access. */
-  createNamespace(user: string, metadata: Metadata): Promise<void>;
-  /** Starts the server, and waits until the API server calls its webhooks. */
-  start(config?: TenancyConfig): Promise<void>;
-  /**
-   * Replaces the server by one with another `enforcement`, or without the plugin. As in a Deployment, the webhook stays
-   * registered, and also has another plugin, which denies Namespaces with the label `denied`. With `exception`, the
-   * plugin is enforced, but has an exception for all namespaces.
-   *
-   * @param excluded - name of a namespace that the webhook excludes
-   */
-  replace(enforcement: "enforce" | "warn" | "audit" | "exception" | "no plugin", excluded?: string): Promise<void>;
-  /** Stops the server, which unregisters its webhooks. */
-  stop(): Promise<void>;
-}
-
 const other = definePlugin({
   name: "other",
   validate: {
@@ -65,6 +41,7 @@ const other = definePlugin({
   },
 });
 
+/** A finished rollout, which stands in for the Deployment that these in-process servers don't have. */
 const deployment = {
   apiVersion: "apps/v1",
   kind: "Deployment",
@@ -75,104 +52,26 @@ const deployment = {
 
 let probes = 0;
 
-/** Adds the hooks that install and start the server before a suite, and remove it after the suite. */
-export function useInstalledTenancy(): InstalledTenancy {
-  let plane: ControlPlane | undefined;
-  let kubeconfig = "";
-  let server: Server | undefined;
+/**
+ * A self-registering server with namespace-tenancy, and with the permissions that `gatewright manifests` gives it. The
+ * API server calls it at a local URL. Users are in the group `tenants`, which may create namespaces.
+ */
+export class InstalledTenancy {
+  #plane: ControlPlane | undefined;
+  #kubeconfig = "";
+  #server: Server | undefined;
 
-  const tenancy: InstalledTenancy = {
-    get plane() {
-      if (plane === undefined) throw new Error("the control plane starts in the suite's hook");
-      return plane;
-    },
-    request: (user, path, request) =>
-      tenancy.plane.request(path, {
-        ...request,
-        headers: { "impersonate-user": user, "impersonate-group": "tenants", ...request?.headers },
-      }),
-    async createNamespace(user, metadata) {
-      const { status, text } = await tenancy.request(user, NAMESPACES, { body: { metadata } });
-      expect(status, text).to.equal(201);
-      const path = `${NAMESPACES}/${metadata.name}/configmaps`;
-      await waitUntil(async () => (await tenancy.request(user, path)).status === 200, {
-        what: `the access of ${user} to ${metadata.name}`,
-      });
-    },
-    async start(config) {
-      await serve({ plugins: [namespaceTenancy(config)] }, {}, () => connectCluster({ kubeconfig }));
-      await untilEnforced();
-      await tenancy.createNamespace("probe", { name: `probe-${probes++}` });
-    },
-    async replace(enforcement, excluded) {
-      await server?.close();
-      const exceptions = [{ namespace: "*", reason: "a test", until: "2999-01-01" }];
-      const settings = enforcement === "exception" ? { exceptions } : { enforcement };
-      const plugin = { plugin: namespaceTenancy(), ...settings } as PluginEntry;
-      const plugins = enforcement === "no plugin" ? [other()] : [other(), plugin];
-      const others = { key: "kubernetes.io/metadata.name", operator: "NotIn" } as const;
-      const namespaceSelector = { matchExpressions: [{ ...others, values: [excluded ?? ""] }] };
-      await serve(
-        { plugins, ...(excluded && { namespaceSelector, allowExclusions: true }) },
-        { deployment: { name: "gatewright" } },
-        async () => {
-          const connection = await connectCluster({ kubeconfig });
-          const { get } = connection;
-          connection.get = async (resource, ...rest) =>
-            resource === "apps/v1/deployments" ? deployment : get(resource, ...rest);
-          return connection;
-        },
-      );
-      if (enforcement === "enforce" || enforcement === "exception") await untilEnforced();
-      else if (enforcement !== "no plugin") await untilCalled();
-    },
-    async stop() {
-      await server?.close();
-    },
-  };
-  /** Waits until the API server calls the mutating and the validating webhook. */
-  async function untilEnforced(): Promise<void> {
-    const request = { body: { metadata: { name: "kube-probe" } } };
-    await waitUntil(
-      async () => {
-        const { text } = await tenancy.request("probe", `${NAMESPACES}?dryRun=All`, request);
-        return text.includes("its name is reserved");
-      },
-      { what: "the webhooks to be called" },
-    );
-  }
-  /** Waits until the API server calls both webhooks of a plugin that is not enforced. */
-  async function untilCalled(): Promise<void> {
-    const send = async (labels: object) => {
-      const body = { metadata: { name: "probe", labels } };
-      return (await tenancy.request("probe", `${NAMESPACES}?dryRun=All`, { body })).text;
-    };
-    await waitUntil(
-      async () => (await send({})).includes(OWNERS) && (await send({ denied: "" })).includes("has the label denied"),
-      { what: "the webhooks to be called" },
-    );
-  }
-  async function serve(
-    webhook: WebhookOptions,
-    registration: Parameters<typeof registerWebhooks>[0],
-    cluster: () => Promise<ClusterConnection>,
-  ): Promise<void> {
-    server = await createServer({
-      port: 0,
-      log: "silent",
-      tls: developmentTls(await sharedCluster()),
-      shutdown: { gracePeriodSeconds: 0 },
-      cluster,
-      registration: (context) =>
-        registerWebhooks({ url: `https://127.0.0.1:${context.port}`, settleSeconds: 0, ...registration })(context),
-      webhooks: { "tenancy.example.com": webhook },
-    });
+  get plane(): ControlPlane {
+    if (this.#plane === undefined) throw new Error("the control plane starts in the suite's hook");
+    return this.#plane;
   }
 
-  before("install namespace-tenancy", async () => {
+  /** Creates the server's ServiceAccount and the tenants' roles. */
+  async install(): Promise<void> {
     const cluster = await sharedCluster();
-    ({ plane } = cluster);
-    kubeconfig = await installServerAccount(cluster);
+    const { plane } = cluster;
+    this.#plane = plane;
+    this.#kubeconfig = await installServerAccount(cluster);
     const binding = {
       apiVersion: `${RBAC_GROUP}/v1`,
       kind: "ClusterRoleBinding",
@@ -187,6 +86,122 @@ export function useInstalledTenancy(): InstalledTenancy {
     };
     const applied = await plane.kubectl(["apply", "-f", "-"], { input });
     expect(applied.exitCode, applied.stderr).to.equal(0);
+  }
+
+  /** Sends a request as any user, by impersonation. */
+  request(user: string, path: string, request?: ApiRequest): Promise<ApiResponse> {
+    return this.plane.request(path, {
+      ...request,
+      headers: { "impersonate-user": user, "impersonate-group": "tenants", ...request?.headers },
+    });
+  }
+
+  /** Creates a namespace as a user, who then owns it. Waits until the server has given the user access. */
+  async createNamespace(user: string, metadata: Metadata): Promise<void> {
+    const { status, text } = await this.request(user, NAMESPACES, { body: { metadata } });
+    expect(status, text).to.equal(201);
+    const path = `${NAMESPACES}/${metadata.name}/configmaps`;
+    await waitUntil(async () => (await this.request(user, path)).status === 200, {
+      what: `the access of ${user} to ${metadata.name}`,
+    });
+  }
+
+  /** Starts the server, and waits until the API server calls its webhooks. */
+  async start(config?: TenancyConfig): Promise<void> {
+    await this.#serve({ plugins: [namespaceTenancy(config)] }, {}, () =>
+      connectCluster({ kubeconfig: this.#kubeconfig }),
+    );
+    await this.#untilEnforced();
+    await this.createNamespace("probe", { name: `probe-${probes++}` });
+  }
+
+  /**
+   * Replaces the server by one with another `enforcement`, or without the plugin. As in a Deployment, the webhook stays
+   * registered, and also has another plugin, which denies Namespaces with the label `denied`. With `exception`, the
+   * plugin is enforced, but has an exception for all namespaces.
+   *
+   * @param excluded - name of a namespace that the webhook excludes
+   */
+  async replace(
+    enforcement: "enforce" | "warn" | "audit" | "exception" | "no plugin",
+    excluded?: string,
+  ): Promise<void> {
+    await this.#server?.close();
+    const exceptions = [{ namespace: "*", reason: "a test", until: "2999-01-01" }];
+    const settings = enforcement === "exception" ? { exceptions } : { enforcement };
+    const plugin = { plugin: namespaceTenancy(), ...settings } as PluginEntry;
+    const plugins = enforcement === "no plugin" ? [other()] : [other(), plugin];
+    const others = { key: "kubernetes.io/metadata.name", operator: "NotIn" } as const;
+    const namespaceSelector = { matchExpressions: [{ ...others, values: [excluded ?? ""] }] };
+    await this.#serve(
+      { plugins, ...(excluded && { namespaceSelector, allowExclusions: true }) },
+      { deployment: { name: "gatewright" } },
+      () => connectWithFakeDeployment(this.#kubeconfig),
+    );
+    if (enforcement === "enforce" || enforcement === "exception") await this.#untilEnforced();
+    else if (enforcement !== "no plugin") await this.#untilCalled();
+  }
+
+  /** Stops the server, which unregisters its webhooks. */
+  async stop(): Promise<void> {
+    await this.#server?.close();
+  }
+
+  /** Waits until the API server calls the mutating and the validating webhook. */
+  async #untilEnforced(): Promise<void> {
+    const request = { body: { metadata: { name: "kube-probe" } } };
+    await waitUntil(
+      async () => {
+        const { text } = await this.request("probe", `${NAMESPACES}?dryRun=All`, request);
+        return text.includes("its name is reserved");
+      },
+      { what: "the webhooks to be called" },
+    );
+  }
+
+  /** Waits until the API server calls both webhooks of a plugin that is not enforced. */
+  async #untilCalled(): Promise<void> {
+    const send = async (labels: object) => {
+      const body = { metadata: { name: "probe", labels } };
+      return (await this.request("probe", `${NAMESPACES}?dryRun=All`, { body })).text;
+    };
+    await waitUntil(
+      async () => (await send({})).includes(OWNERS) && (await send({ denied: "" })).includes("has the label denied"),
+      { what: "the webhooks to be called" },
+    );
+  }
+
+  async #serve(
+    webhook: WebhookOptions,
+    registration: Parameters<typeof registerWebhooks>[0],
+    cluster: () => Promise<ClusterConnection>,
+  ): Promise<void> {
+    this.#server = await createServer({
+      port: 0,
+      log: "silent",
+      tls: developmentTls(await sharedCluster()),
+      shutdown: { gracePeriodSeconds: 0 },
+      cluster,
+      registration: (context) =>
+        registerWebhooks({ url: `https://127.0.0.1:${context.port}`, settleSeconds: 0, ...registration })(context),
+      webhooks: { "tenancy.example.com": webhook },
+    });
+  }
+}
+
+async function connectWithFakeDeployment(kubeconfig: string): Promise<ClusterConnection> {
+  const connection = await connectCluster({ kubeconfig });
+  const { get } = connection;
+  connection.get = async (resource, ...rest) =>
+    resource === "apps/v1/deployments" ? deployment : get(resource, ...rest);
+  return connection;
+}
+
+/** Adds the hooks that install and start the server before a suite, and remove it after the suite. */
+export function useInstalledTenancy(): InstalledTenancy {
+  const tenancy = new InstalledTenancy();
+  before("install namespace-tenancy", async () => {
+    await tenancy.install();
     await tenancy.start();
   });
   after("stop the server", async () => {

@@ -15,7 +15,7 @@ export async function installServerAccount({ plane, folder }: Cluster): Promise<
   const items = manifests
     .map((document) => document.toJS() as { kind: string })
     .filter(({ kind }) => /Namespace|ServiceAccount|Role/.test(kind));
-  // The etcd guard gets a Role in this namespace.
+  // Create the namespace in which the manifests give the etcd guard a Role.
   await plane.request("/api/v1/namespaces", { body: { metadata: { name: "etcd" } } });
   const input = { apiVersion: "v1", kind: "List", items };
   const applied = await plane.kubectl(["apply", "--server-side", "-f", "-"], { input });

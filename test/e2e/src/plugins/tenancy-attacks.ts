@@ -99,7 +99,8 @@ export const systemNamespaces: Attack[] = [
   {
     title: "a user who may delete and patch namespaces cannot delete those of the server and of Leases",
     permissions: [may("delete patch", "namespaces")],
-    // The response to a dry run is the same. A wrong response to another request would delete the server's permissions.
+    // Use dry runs, which get the same response. If a real request were allowed, it would delete the server's
+    // permissions.
     requests: [
       { method: "DELETE", path: `${NAMESPACES}/${home}?dryRun=All` },
       { method: "DELETE", path: `${NAMESPACES}/kube-node-lease?dryRun=All` },

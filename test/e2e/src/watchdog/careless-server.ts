@@ -43,7 +43,10 @@ const strict = definePlugin({
   validate: { on, handle: (_request, { deny }) => deny("no") },
 });
 
-const convert = <T>(object: T): T => failLater("a conversion") ?? object;
+function convert<T>(object: T): T {
+  failLater("a conversion");
+  return object;
+}
 
 await serve(
   withInspector(

@@ -19,7 +19,9 @@ describe("the limiter and the watchdog, with ordinary plugins", () => {
   it("run six waiting reviews of a 530 KB ConfigMap concurrently", async () => {
     const { review } = await startServer();
     const data = { do: "waitFor6", text: "a".repeat(530_000) };
-    await expectAllowed(6, () => review("/validate/innocent.example.com", { data }, "alice", "shop", true));
+    await expectAllowed(6, () =>
+      review("/validate/innocent.example.com", { data }, "alice", "shop", { isUpdate: true }),
+    );
   });
 
   it("allow a controller's burst after one slow review", async () => {

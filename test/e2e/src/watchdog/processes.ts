@@ -54,24 +54,32 @@ export function useProcesses() {
   } = {}) {
     const started = startProcess([...flags, script, folder, ...args], env);
     const [, url] = await started.prints(/"url":"(https.*?)"/);
-    const call = async (method: string, path: string, body?: object) => {
-      const headers = { "content-type": "application/json" };
-      const options = { method, headers, rejectUnauthorized: false, agent: false };
-      const [response] = await once(request(url + path, options).end(JSON.stringify(body)), "response");
-      return { status: response.statusCode as number, body: await text(response) };
-    };
-    const post = async (path: string, body: object) => (await call("POST", path, body)).body;
-    const review = (path: string, content: object, username: string, namespace = "shop", isUpdate = false) => {
-      const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, ...content };
-      const update = isUpdate && { operation: "UPDATE", oldObject: object };
-      const request = { ...creates(object), ...update, namespace, userInfo: { username } };
-      return post(path, { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
-    };
-    const send = (webhook: string, action: string, user = "alice", namespace?: string) =>
-      review(`/validate/${webhook}.example.com`, { data: { do: action } }, user, namespace);
-    const probe = async () => Object.values(await call("GET", "/healthz")).join(" ");
-    return { ...started, url: new URL(url ?? ""), call, post, review, send, probe };
+    return { ...started, ...createClient(url ?? "") };
   }
 
   return { startProcess, startServer, killAll };
+}
+
+function createClient(url: string) {
+  const call = async (method: string, path: string, body?: object) => {
+    const headers = { "content-type": "application/json" };
+    const options = { method, headers, rejectUnauthorized: false, agent: false };
+    const [response] = await once(request(url + path, options).end(JSON.stringify(body)), "response");
+    return { status: response.statusCode as number, body: await text(response) };
+  };
+  const post = async (path: string, body: object) => (await call("POST", path, body)).body;
+  const review = (path: string, content: object, username: string, namespace = "shop", { isUpdate = false } = {}) => {
+    const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, ...content };
+    const update = isUpdate && { operation: "UPDATE", oldObject: object };
+    const request = { ...creates(object), ...update, namespace, userInfo: { username } };
+    return post(path, { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
+  };
+  /** Makes a webhook's plugins run one of the actions in server-process.ts. */
+  const send = (webhook: string, action: string, user = "alice", namespace?: string) =>
+    review(`/validate/${webhook}.example.com`, { data: { do: action } }, user, namespace);
+  const probe = async () => {
+    const { status, body } = await call("GET", "/healthz");
+    return `${status} ${body}`;
+  };
+  return { url: new URL(url), call, post, review, send, probe };
 }

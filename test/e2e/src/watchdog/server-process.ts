@@ -1,4 +1,4 @@
-/** A server whose plugins do what the key `do` of a ConfigMap says. */
+/** A server whose plugins run the entry of `actions` that a ConfigMap names in its key `do`. */
 import { createHook } from "node:async_hooks";
 import { execSync } from "node:child_process";
 import { writeSync } from "node:fs";
@@ -10,7 +10,7 @@ import { connectCluster } from "@gatewright/kubernetes";
 import { compute, speedUpCpuClock } from "./cpu.ts";
 
 const [folder = "", kubeconfig] = process.argv.slice(2);
-// node:test and some tracing agents do this, and `AsyncLocalStorage` before Node 24.
+// Enable async hooks, as node:test, some tracing agents, and `AsyncLocalStorage` before Node 24 do.
 if (process.env["ASYNC_HOOKS"]) createHook({ init() {} }).enable();
 if (process.env["FAST_CLOCK"]) speedUpCpuClock();
 
@@ -143,7 +143,7 @@ const actions: Record<string, Action> = {
 
 const on = { "v1/configmaps": ["CREATE", "UPDATE"] } as const;
 
-const obey = (name: string, phase: "mutate" | "validate" = "validate", key = "do") => {
+const actionPlugin = (name: string, phase: "mutate" | "validate" = "validate", key = "do") => {
   const handle = async (data: Readonly<Record<string, string>> | undefined, context: Parameters<Action>[0]) =>
     void (await actions[data?.[key] ?? ""]?.(context));
   return phase === "mutate"
@@ -151,9 +151,10 @@ const obey = (name: string, phase: "mutate" | "validate" = "validate", key = "do
     : definePlugin({ name, validate: { on, handle: ({ object }, context) => handle(object.data, context) } })();
 };
 
-const obeyFive = (phase: "mutate" | "validate") =>
-  [1, 2, 3, 4, 5].map((number) => ({ plugin: obey(`${phase}-${number}`, phase), timeoutSeconds: 0.3 }));
+const fiveActionPlugins = (phase: "mutate" | "validate") =>
+  [1, 2, 3, 4, 5].map((number) => ({ plugin: actionPlugin(`${phase}-${number}`, phase), timeoutSeconds: 0.3 }));
 
+/** Deliberately vulnerable to prototype pollution through annotation keys. */
 const copyAnnotations = definePlugin({
   name: "copy-annotations",
   mutate: {
@@ -212,15 +213,15 @@ await serve({
   // An async function subscribes to the promise that it returns in a microtask, which a termination could drop.
   aroundReview: async (_review, next) => next(),
   webhooks: {
-    "guilty.example.com": { plugins: [{ plugin: obey("guilty"), timeoutSeconds: 1 }] },
-    "innocent.example.com": { plugins: [obey("innocent")], timeoutSeconds: 30 },
-    "five.example.com": { plugins: [...obeyFive("mutate"), ...obeyFive("validate")] },
+    "guilty.example.com": { plugins: [{ plugin: actionPlugin("guilty"), timeoutSeconds: 1 }] },
+    "innocent.example.com": { plugins: [actionPlugin("innocent")], timeoutSeconds: 30 },
+    "five.example.com": { plugins: [...fiveActionPlugins("mutate"), ...fiveActionPlugins("validate")] },
     "pair.example.com": {
       plugins: [
-        { plugin: obey("first"), timeoutSeconds: 1 },
-        { plugin: obey("second", "validate", "second"), enforcement: "audit" },
-        { plugin: obey("first-mutator", "mutate"), timeoutSeconds: 1 },
-        obey("second-mutator", "mutate", "second"),
+        { plugin: actionPlugin("first"), timeoutSeconds: 1 },
+        { plugin: actionPlugin("second", "validate", "second"), enforcement: "audit" },
+        { plugin: actionPlugin("first-mutator", "mutate"), timeoutSeconds: 1 },
+        actionPlugin("second-mutator", "mutate", "second"),
       ],
     },
     "copy.example.com": { plugins: [copyAnnotations()] },

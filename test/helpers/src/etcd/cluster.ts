@@ -1,64 +1,62 @@
 import { freePorts, waitUntil } from "@gatewright/testing/control-plane";
 import { EtcdCallError, type EtcdGateway, readMemberList, readStatus } from "./gateway.ts";
-import { createMember, type MemberContext, type OwnMember, READY_TIMEOUT_MS } from "./member.ts";
+import { Member, type MemberContext } from "./member.ts";
+import { READY_TIMEOUT_MS } from "./member-process.ts";
 import type { EtcdCluster, EtcdMember, EtcdMemberEntry, EtcdStatus } from "./types.ts";
 
-/**
- * Creates the methods that add or remove members, and transfer the leadership. They update `own` (the members by name),
- * `members` and `closers`.
- */
+/** Creates the methods that add or remove members and transfer leadership. They update the collections in place. */
 export function createMembership({
   context,
   view,
-  own,
+  membersByName,
   members,
   closers,
 }: {
   context: MemberContext;
   view: ClusterView;
-  own: Map<string, OwnMember>;
-  members: EtcdMember[];
+  membersByName: Map<string, Member>;
+  members: Member[];
   closers: (() => Promise<void>)[];
 }): Pick<EtcdCluster, "addMember" | "removeMember" | "moveLeader"> {
-  const member = (name: string) => {
-    const found = own.get(name)?.member;
+  const getMember = (name: string) => {
+    const found = membersByName.get(name);
     if (found) return found;
-    throw new Error(`no etcd member "${name}" here: ${[...own.keys()].join(", ")}`);
+    throw new Error(`no etcd member "${name}" here: ${[...membersByName.keys()].join(", ")}`);
   };
 
   /** Returns the flags of a member that joins, which etcd compares with the current member list. */
-  const joined = async (name: string) => {
-    const urls = new Map([...own].map(([of, { peerUrl }]) => [peerUrl, of]));
+  const getJoinFlags = async (name: string) => {
+    const namesByUrl = new Map([...membersByName].map(([memberName, { peerUrl }]) => [peerUrl, memberName]));
     const list = await view.memberList();
-    const entries = list.flatMap(({ peerURLs }) => peerURLs.map((url) => `${urls.get(url) ?? name}=${url}`));
+    const entries = list.flatMap(({ peerURLs }) => peerURLs.map((url) => `${namesByUrl.get(url) ?? name}=${url}`));
     return ["--initial-cluster", entries.join(","), "--initial-cluster-state", "existing"];
   };
 
   return {
     async addMember({ learner = false, start = true } = {}) {
-      const name = `etcd-${own.size}`;
+      const name = `etcd-${membersByName.size}`;
       const [client, peer] = (await freePorts(2)) as [number, number];
-      const added = await createMember(context, name, { client, peer }, () => joined(name));
-      closers.push(added.close);
+      const added = new Member(context, name, { client, peer }, () => getJoinFlags(name));
+      closers.push(() => added.close());
       const response = await view.callAny("/v3/cluster/member/add", {
         peerURLs: [added.peerUrl],
         isLearner: learner,
       });
-      added.learnId(response.member.ID);
-      own.set(name, added);
-      members.push(added.member);
-      if (start) await added.member.start();
-      return added.member;
+      added.knownId = response.member.ID;
+      membersByName.set(name, added);
+      members.push(added);
+      if (start) await added.start();
+      return added;
     },
     async removeMember(name) {
-      const leaving = member(name);
+      const leaving = getMember(name);
       await view.callAny("/v3/cluster/member/remove", { ID: leaving.id });
-      own.delete(name);
+      membersByName.delete(name);
       members.splice(members.indexOf(leaving), 1);
       await leaving.stop("SIGKILL");
     },
     async moveLeader(name) {
-      const target = member(name);
+      const target = getMember(name);
       const leader = await view.leader();
       if (leader === target) return;
       const path = "/v3/maintenance/transfer-leadership";
@@ -72,7 +70,7 @@ export function createMembership({
   };
 }
 
-/** The state of a cluster, read directly from its members and not through proxies. */
+/** The state of a cluster, as its members report it. */
 export interface ClusterView {
   memberList(): Promise<EtcdMemberEntry[]>;
   leader(): Promise<EtcdMember>;
@@ -82,31 +80,22 @@ export interface ClusterView {
   callAny(path: string, body?: object): Promise<any>;
 }
 
-/**
- * Creates the view of a cluster.
- *
- * @param learnId - is called with the id of each member that responds
- */
-export function createClusterView(
-  members: readonly EtcdMember[],
-  learnId: (member: EtcdMember, id: string) => void,
-  gateway: EtcdGateway,
-): ClusterView {
-  const awake = () => members.filter(({ running, frozen }) => running && !frozen);
-  const status = async (member: EtcdMember): Promise<EtcdStatus> => {
+export function createClusterView(members: readonly Member[], gateway: EtcdGateway): ClusterView {
+  const listResponsive = () => members.filter(({ running, frozen }) => running && !frozen);
+  const status = async (member: Member): Promise<EtcdStatus> => {
     const response = await readStatus(gateway, member.endpoint);
-    learnId(member, response.memberId);
+    member.knownId ??= response.memberId;
     return response;
   };
 
   const askAny = async <Response>(ask: (member: EtcdMember) => Promise<Response>): Promise<Response> => {
     let failure: unknown = new Error("no member of this etcd cluster runs");
-    for (const member of awake()) {
+    for (const member of listResponsive()) {
       try {
         return await ask(member);
       } catch (error) {
         failure = error;
-        // Another member would reject the call, too. Only a learner rejects most calls that other members accept.
+        // Give up if etcd rejected the call, because other members would too, unless this one is just a learner.
         if (error instanceof EtcdCallError && !error.message.includes("learner")) throw error;
       }
     }
@@ -114,8 +103,8 @@ export function createClusterView(
   };
 
   /** Returns the id of the leader, if a majority of the voters reports this leader at the highest term. */
-  const named = async (): Promise<string | undefined> => {
-    const all = await Promise.all(awake().map((member) => status(member).catch(() => undefined)));
+  const findLeaderId = async (): Promise<string | undefined> => {
+    const all = await Promise.all(listResponsive().map((member) => status(member).catch(() => undefined)));
     const responses = all.flatMap((response) => (response && !response.isLearner ? [response] : []));
     const voters = (await memberList()).filter(({ isLearner }) => !isLearner).length;
     const terms = responses.map(({ raftTerm }) => BigInt(raftTerm));
@@ -125,8 +114,8 @@ export function createClusterView(
   };
   const memberList = () => askAny((member) => readMemberList(gateway, member.endpoint));
 
-  const isHealthy = async () => {
-    const asked = awake();
+  const assertHealthy = async () => {
+    const asked = listResponsive();
     const responses = await Promise.all(asked.map(status));
     const [first] = responses;
     if (!first || first.leader === "0") throw new Error("nobody leads");
@@ -135,7 +124,7 @@ export function createClusterView(
       if (leader !== first.leader || raftTerm !== first.raftTerm) {
         throw new Error(`${name} does not name the leader that others do`);
       }
-      // A learner serves no linearizable reads.
+      // Try a linearizable read, except on a learner, which doesn't serve them.
       if (!isLearner) await gateway.call(endpoint, "/v3/kv/range", { key: "AA==" });
     }
     return true;
@@ -146,23 +135,14 @@ export function createClusterView(
     leader: () =>
       waitUntil(
         async () => {
-          const id = await named();
-          return members.find((member) => getId(member) === id);
+          const id = await findLeaderId();
+          return members.find((member) => member.knownId === id);
         },
         { what: "a leader of etcd", timeoutMs: READY_TIMEOUT_MS },
       ) as Promise<EtcdMember>,
     async healthy() {
-      await waitUntil(isHealthy, { what: "etcd to be healthy", timeoutMs: READY_TIMEOUT_MS });
+      await waitUntil(assertHealthy, { what: "etcd to be healthy", timeoutMs: READY_TIMEOUT_MS });
     },
     callAny: (path, body) => askAny((member) => gateway.call(member.endpoint, path, body)),
   };
-}
-
-/** Returns the member's id. Undefined if the member has not run yet. */
-function getId(member: EtcdMember): string | undefined {
-  try {
-    return member.id;
-  } catch {
-    return undefined;
-  }
 }

@@ -6,6 +6,8 @@ import { text as readText } from "node:stream/consumers";
 import type { EtcdTls } from "./tls.ts";
 import type { EtcdMemberEntry, EtcdStatus } from "./types.ts";
 
+const GRPC_UNKNOWN = 2;
+
 /** The error for a call that etcd rejects. If etcd does not respond, the error is from `node:http` instead. */
 export class EtcdCallError extends Error {
   override readonly name = "EtcdCallError";
@@ -53,7 +55,9 @@ export function createEtcdGateway(tls: EtcdTls | undefined): EtcdGateway {
       signal: AbortSignal.timeout(timeoutMs),
     };
     const url = `${endpoint}${path}`;
-    const outgoing = tls ? httpsRequest(url, { ...options, ...(await credentials(tls)) }) : httpRequest(url, options);
+    const outgoing = tls
+      ? httpsRequest(url, { ...options, ...(await readClientCredentials(tls)) })
+      : httpRequest(url, options);
     outgoing.end(bytes);
     const [response] = (await once(outgoing, "response")) as [IncomingMessage];
     // From here on, the response reports errors.
@@ -63,18 +67,18 @@ export function createEtcdGateway(tls: EtcdTls | undefined): EtcdGateway {
 
   return {
     async call(endpoint, path, body = {}, timeoutMs = 2_000) {
-      const fresh = async () => {
+      const authenticate = async () => {
         const response = await post(endpoint, "/v3/auth/authenticate", login ?? {}, timeoutMs);
         token = response.token as string;
       };
       if (!login) return post(endpoint, path, body, timeoutMs);
-      if (token === undefined) await fresh();
+      if (token === undefined) await authenticate();
       try {
         return await post(endpoint, path, body, timeoutMs, token);
       } catch (error) {
-        if (!(error instanceof EtcdCallError && isAboutToken(error.message))) throw error;
-        // Users or roles have changed. The call had no effect, because etcd checks the token first.
-        await fresh();
+        if (!(error instanceof EtcdCallError && isStaleTokenError(error.message))) throw error;
+        // Users or roles have changed, so log in again. Retrying is safe, because etcd checks the token first.
+        await authenticate();
         return post(endpoint, path, body, timeoutMs, token);
       }
     },
@@ -89,7 +93,7 @@ export function createEtcdGateway(tls: EtcdTls | undefined): EtcdGateway {
  * Reads the cluster's own client certificate.
  * Does not verify the members' certificate, because a test may replace that certificate.
  */
-async function credentials({ operator }: EtcdTls) {
+async function readClientCredentials({ operator }: EtcdTls) {
   const [cert, key] = await Promise.all([readFile(operator.certFile), readFile(operator.keyFile)]);
   return { cert, key, rejectUnauthorized: false };
 }
@@ -99,14 +103,14 @@ async function readResponse(response: IncomingMessage, what: string): Promise<an
   const text = await readText(response);
   if (response.statusCode === 200) return JSON.parse(text);
   if (!response.headers["content-type"]?.includes("json")) {
-    throw new EtcdCallError(2, `${what}: ${response.statusCode} ${text.trim()}`);
+    throw new EtcdCallError(GRPC_UNKNOWN, `${what}: ${response.statusCode} ${text.trim()}`);
   }
-  const { code = 2, message = text } = JSON.parse(text) as { code?: number; message?: string };
+  const { code = GRPC_UNKNOWN, message = text } = JSON.parse(text) as { code?: number; message?: string };
   throw new EtcdCallError(code, `${what}: ${message}`);
 }
 
 /** Returns whether the message is etcd's `ErrInvalidAuthToken` or `ErrAuthOldRevision`, from rpctypes. */
-function isAboutToken(message: string): boolean {
+function isStaleTokenError(message: string): boolean {
   return /invalid auth token|revision of auth store is old/.test(message);
 }
 

@@ -10,14 +10,14 @@ import {
 } from "@gatewright/testing/control-plane";
 import { type ClusterView, createClusterView, createMembership } from "./cluster.ts";
 import { createEtcdGateway, type EtcdGateway } from "./gateway.ts";
-import { createMember, type MemberContext, type OwnMember } from "./member.ts";
+import { Member, type MemberContext } from "./member.ts";
 import { createEtcdTls } from "./tls.ts";
-import type { EtcdCluster, EtcdMember, EtcdOptions } from "./types.ts";
+import type { EtcdCluster, EtcdOptions } from "./types.ts";
 
 /**
  * Starts a real etcd cluster on this machine, without fsync, because its data is temporary.
  * This takes two seconds. `findControlPlane` downloads a missing binary first.
- * The cluster ends with this process, for any reason.
+ * The cluster is killed when this process exits, for whatever reason.
  *
  * @throws {ControlPlaneUnavailable} if the binary is not available
  * @throws Error with the last lines of a member's log if the member does not start
@@ -41,8 +41,8 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster>
       await guard.release();
     });
     try {
-      const context = await prepare(dir, guard, etcd, options);
-      return await startOn(context, names, ports, { closers, stop });
+      const context = await createContext(dir, guard, etcd, options);
+      return await startMembers(context, names, ports, { closers, stop });
     } catch (error) {
       await stop();
       throw error;
@@ -50,7 +50,12 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster>
   });
 }
 
-async function prepare(dir: string, guard: OrphanGuard, etcd: string, options: EtcdOptions): Promise<MemberContext> {
+async function createContext(
+  dir: string,
+  guard: OrphanGuard,
+  etcd: string,
+  options: EtcdOptions,
+): Promise<MemberContext> {
   for (const name of ["logs", "data", "home"]) await mkdir(join(dir, name));
   const tls = options.tls ? await createEtcdTls(join(dir, "tls")) : undefined;
   return {
@@ -59,7 +64,7 @@ async function prepare(dir: string, guard: OrphanGuard, etcd: string, options: E
     guard,
     options,
     tls,
-    // The user's other variables must not have effects: etcd reads ETCD_*. GOGC saves CPU time.
+    // Don't inherit the environment, because etcd reads ETCD_* variables. GOGC saves CPU time.
     env: { PATH: process.env.PATH, HOME: join(dir, "home"), TMPDIR: dir, GOGC: "400" },
     token: `gatewright-${randomBytes(8).toString("hex")}`,
     authToken: options.auth ? await createAuthToken(dir) : undefined,
@@ -67,28 +72,27 @@ async function prepare(dir: string, guard: OrphanGuard, etcd: string, options: E
   };
 }
 
-async function startOn(
+async function startMembers(
   context: MemberContext,
   names: readonly string[],
   ports: number[],
   { closers, stop }: { closers: (() => Promise<void>)[]; stop: () => Promise<void> },
 ): Promise<EtcdCluster> {
   const { dir, gateway, options, tls } = context;
-  const own = new Map<string, OwnMember>();
+  const membersByName = new Map<string, Member>();
   const initialCluster = async () => [
     "--initial-cluster",
-    names.map((name) => `${name}=${own.get(name)?.peerUrl}`).join(","),
+    names.map((name) => `${name}=${membersByName.get(name)?.peerUrl}`).join(","),
   ];
   for (const [index, name] of names.entries()) {
     const [client, peer] = ports.slice(2 * index) as [number, number];
-    const founder = await createMember(context, name, { client, peer }, initialCluster);
-    own.set(name, founder);
-    closers.push(founder.close);
+    const founder = new Member(context, name, { client, peer }, initialCluster);
+    membersByName.set(name, founder);
+    closers.push(() => founder.close());
   }
 
-  const members = [...own.values()].map(({ member }) => member);
-  const learnId = ({ name }: EtcdMember, id: string) => own.get(name)?.learnId(id);
-  const view = createClusterView(members, learnId, gateway);
+  const members = [...membersByName.values()];
+  const view = createClusterView(members, gateway);
   await Promise.all(members.map((member) => member.start()));
   await view.healthy();
   const users = options.auth ? await enableAuth(view, gateway) : {};
@@ -98,12 +102,12 @@ async function startOn(
     users,
     stop,
     [Symbol.asyncDispose]: stop,
-    ...createMembership({ context, view, own, members, closers }),
+    ...createMembership({ context, view, membersByName, members, closers }),
     leader: view.leader,
     healthy: view.healthy,
     call: view.callAny,
   } satisfies Omit<EtcdCluster, "tls">;
-  // This getter can throw. If a cluster is printed, getters on its prototype are not called.
+  // This getter can throw, so put it on the prototype, where printing the cluster doesn't invoke it.
   return Object.setPrototypeOf(cluster, {
     get tls() {
       if (tls) return tls;

@@ -89,13 +89,15 @@ interface LeafOptions {
   expired?: boolean;
 }
 
+const KEY_CERT_SIGN = 0x04;
+
 const createCertificateAuthority = (name: string): BuiltCertificate =>
-  build({ subject: commonName(name), extensions: [basicConstraints(true), keyUsage(0x04)] });
+  build({ subject: commonName(name), extensions: [basicConstraints(true), keyUsage(KEY_CERT_SIGN)] });
 
 const SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 const CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
-/** Writes a new certificate and its key. Each file is replaced as a whole. */
+/** Writes a new certificate and its key. Each file is replaced atomically. */
 async function issue(
   ca: BuiltCertificate,
   files: CertificateFiles,
@@ -112,11 +114,11 @@ async function issue(
     },
     ca,
   );
-  await writeWhole(files.keyFile, key.export({ type: "pkcs8", format: "pem" }) as string);
-  await writeWhole(files.certFile, pem);
+  await writeAtomically(files.keyFile, key.export({ type: "pkcs8", format: "pem" }) as string);
+  await writeAtomically(files.certFile, pem);
 }
 
-async function writeWhole(file: string, content: string): Promise<void> {
+async function writeAtomically(file: string, content: string): Promise<void> {
   await writeFile(`${file}.new`, content, { mode: 0o600 });
   await rename(`${file}.new`, file);
 }

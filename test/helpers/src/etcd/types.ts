@@ -3,8 +3,8 @@ import type { EtcdTls } from "./tls.ts";
 /** Options of `startEtcd`. */
 export interface EtcdOptions {
   /**
-   * The number of initial members, or their names. With a number, the names are `etcd-0`, `etcd-1` and so on. @default
-   * 1
+   * The number of initial members, or their names. With a number, the names are `etcd-0`, `etcd-1` and so on.
+   * @default 1
    */
   members?: number | readonly string[];
   /** `"mutual"`: clients use TLS and need a certificate of the cluster's CA. Peers never use TLS. @default no TLS */
@@ -94,7 +94,7 @@ export interface EtcdCluster extends AsyncDisposable {
   /** Removes a member from the cluster, and ends its process. */
   removeMember(name: string): Promise<void>;
   /**
-   * Calls etcd's JSON gateway as `root`, and not through proxies.
+   * Calls etcd's JSON gateway as `root`.
    * An example is `call("/v3/kv/put", { key, value })`, with both values in base64.
    *
    * @throws {EtcdCallError} if etcd rejects the call

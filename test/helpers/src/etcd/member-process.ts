@@ -1,0 +1,122 @@
+import { execFile } from "node:child_process";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { promisify } from "node:util";
+import { type Child, type OrphanGuard, startChild, untilReady, waitUntil } from "@gatewright/testing/control-plane";
+
+interface MemberProcessSettings {
+  name: string;
+  /** The path of the binary. */
+  etcd: string;
+  /** The folder of the cluster. */
+  dir: string;
+  env: NodeJS.ProcessEnv;
+  guard: OrphanGuard;
+  /** Called before each start. */
+  args: () => Promise<string[]>;
+  ready: () => Promise<boolean>;
+}
+
+/** Milliseconds until a member must be ready, or the cluster must reach an awaited state. */
+export const READY_TIMEOUT_MS = 120_000;
+
+/** Milliseconds between SIGTERM and SIGKILL. */
+const GRACE_MS = 5_000;
+
+const MAX_PORT_RETRIES = 5;
+
+/** The restartable process of one member. At most one process runs at a time. */
+export class MemberProcess {
+  readonly #settings: MemberProcessSettings;
+  #child: Child | undefined;
+  #frozen = false;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(settings: MemberProcessSettings) {
+    this.#settings = settings;
+  }
+
+  get running(): boolean {
+    return this.#child !== undefined && this.#child.ending() === undefined;
+  }
+
+  get frozen(): boolean {
+    return this.running && this.#frozen;
+  }
+
+  async start(): Promise<void> {
+    for (let attempt = 0; ; attempt++) {
+      const child = await this.#enqueue(() => this.#ensureSpawned());
+      try {
+        return await untilReady(child, this.#settings.ready, READY_TIMEOUT_MS);
+      } catch (error) {
+        // The port is ephemeral, so retry if another process is briefly using it for an outgoing connection.
+        const isPortTaken = String(error).includes("address already in use");
+        if (!isPortTaken || this.running || attempt >= MAX_PORT_RETRIES) throw error;
+        await delay(200);
+      }
+    }
+  }
+
+  stop(signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<void> {
+    return this.#enqueue(async () => {
+      if (!this.#child || !this.running) return;
+      const exited = this.#child.stop(GRACE_MS, signal);
+      // A frozen process handles SIGTERM only after SIGCONT.
+      this.#child.signal("SIGCONT");
+      await exited;
+    });
+  }
+
+  async freeze(): Promise<void> {
+    if (!this.#child || !this.running) return;
+    const { pid } = this.#child;
+    this.#child.signal("SIGSTOP");
+    this.#frozen = true;
+    await waitUntil(() => isStopped(pid), { what: `${this.#settings.name} to stop`, intervalMs: 5 });
+  }
+
+  resume(): void {
+    if (!this.#child || !this.running) return;
+    this.#child.signal("SIGCONT");
+    this.#frozen = false;
+  }
+
+  /** Runs a step after all earlier ones have settled, so that spawning and stopping never overlap. */
+  #enqueue<Result>(step: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(step);
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+
+  async #ensureSpawned(): Promise<Child> {
+    if (this.#child && this.running) return this.#child;
+    const { name, etcd: file, dir, env, guard, args } = this.#settings;
+    const logFile = join(dir, "logs", `${name}.log`);
+    const child = await startChild({ name, file, args: await args(), env, logFile, guard });
+    child.onUnexpectedEnd((ending) =>
+      console.error(`${name} (${child.pid}) of the etcd cluster in ${dir} ended by itself: ${ending}`),
+    );
+    this.#frozen = false;
+    this.#child = child;
+    return child;
+  }
+}
+
+/**
+ * Returns whether a process has stopped after SIGSTOP, or has ended.
+ * On Linux, this checks each thread, because threads stop one after another.
+ */
+async function isStopped(pid: number): Promise<boolean> {
+  if (process.platform === "linux") {
+    const threads = await readdir(`/proc/${pid}/task`).catch(() => []);
+    const states = await Promise.all(
+      threads.map((thread) => readFile(`/proc/${pid}/task/${thread}/stat`, "utf8").catch(() => "")),
+    );
+    // The file contains "1234 (etcd) T 1 …", with Z instead of T after the end of the process.
+    return states.every((stat) => stat === "" || /\) [TtZX] /.test(stat));
+  }
+  const { stdout } = await promisify(execFile)("ps", ["-o", "stat=", "-p", String(pid)]).catch(() => ({ stdout: "" }));
+  return /^(?:[TZ]|$)/.test(stdout.trim());
+}
