@@ -17,7 +17,7 @@ function getAnchors(text: string): string[] {
 }
 
 describe("the links in Markdown files", () => {
-  it("lead to existing files and headings", () => {
+  it("point to existing files and headings", () => {
     const list = execFileSync("git", ["ls-files", "*.md"], { encoding: "utf8" });
     // The links in the templates are correct in a new project. The reports in interfaces/ are code.
     const pages = list.split("\n").filter((page) => page && !/\/templates\/|^interfaces\//.test(page));
@@ -34,7 +34,7 @@ describe("the links in Markdown files", () => {
     expect(broken).to.deep.equal([]);
   });
 
-  it("lead from docs/README.md to each page of its folder", () => {
+  it("make every page in docs/ reachable from docs/README.md", () => {
     const linked = [...readFileSync("docs/README.md", "utf8").matchAll(link)].map(([, path]) => path);
     // The decisions have their own list.
     const pages = globSync("**/*.md", { cwd: "docs", exclude: ["README.md", "decisions/0*"] });

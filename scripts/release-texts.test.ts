@@ -13,12 +13,12 @@ function findLines(files: string[], pattern: RegExp): string[] {
   );
 }
 
-describe("the texts that a release switches", () => {
+describe("until-release blocks", () => {
   for (const [language, until, after, end] of [
     ["Markdown", "<!-- until-release -->", "<!-- after-release", "-->"],
     ["TypeScript", "  // until-release", "  /* after-release", "  */"],
   ]) {
-    it(`have one version before and one after the release in ${language}`, () => {
+    it(`resolve to the unreleased or the released text in ${language}`, () => {
       const text = ["a", until, "b", after, "$1", end, "c", until, after, "d", end, ""].join("\n");
       expect(toUnreleased(text)).to.equal("a\nb\nc\n");
       expect(toReleased(text)).to.equal("a\n$1\nc\nd\n");
@@ -31,7 +31,7 @@ describe("the texts that a release switches", () => {
   });
 
   // until-release
-  it("are the only texts that lead to a published package, image, chart or site", () => {
+  it("contain every reference to a published package, image, chart or site", () => {
     const published = [
       /npm (?:create|init) @?gatewright/,
       /(?:npm (?:i|install|add|exec)|pnpm (?:add|dlx)|yarn (?:add|dlx))(?: [\w@/.-]+)* @?gatewright(?![\w-])/,

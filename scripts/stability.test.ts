@@ -7,7 +7,7 @@ const tools = (...blocks: string[]) => ({ ...main(...blocks), specifier: "@gatew
 const key = (tag: string, prefix = "") => `// @${tag}\n${prefix}interface Key {\n}`;
 
 describe("findStabilityErrors", () => {
-  it("reports a name for tools without @internal", () => {
+  it("reports a tools-only export that lacks @internal", () => {
     expect(findStabilityErrors([tools(key("public", "export "))])).to.deep.equal([
       "@gatewright/core/tls: Key is only for tools; add @internal to its docstring",
     ]);
@@ -28,7 +28,7 @@ describe("findStabilityErrors", () => {
     const getKey = "// @public\nexport function getKey(): Key;";
     const error = "@gatewright/core: the stable getKey uses Key, which users can't import; export it";
 
-    it("needs an export from an entry for users", () => {
+    it("must be exported from a public entry point", () => {
       expect(findStabilityErrors([main(getKey, key("public")), tools(key("public", "export "))])).to.deep.equal([
         error,
       ]);
@@ -54,7 +54,7 @@ describe("findStabilityErrors", () => {
     ]);
   });
 
-  it("reports the 151st name of core", () => {
+  it("reports more than 150 exports in the main entry of core", () => {
     const names = Array.from({ length: 151 }, (_, index) => `// @public\nexport type Name${index} = string;`);
     expect(findStabilityErrors([main(...names.slice(1))])).to.deep.equal([]);
     expect(findStabilityErrors([main(...names)])).to.deep.equal(["@gatewright/core has 151 names, and may have 150"]);
@@ -62,7 +62,7 @@ describe("findStabilityErrors", () => {
 });
 
 describe("findUnstableImports", () => {
-  it("reports internal names and all names of an entry for tools", () => {
+  it("reports @internal names, and any import from a tools-only entry point", () => {
     const reports = [
       main("// @public\nexport const a: 1;", key("internal", "export ")),
       tools("// @public\nexport const b: 1;"),

@@ -102,7 +102,7 @@ describe("the site", () => {
     }
   });
 
-  it("leads from the first page to the README, and to the same plugin and result in the playground", async () => {
+  it("links from the home page to the README, and to the same plugin and result in the playground", async () => {
     await page.goto(url);
     const shown = await page.locator(".language-console code").textContent();
     await page.getByRole("link", { name: "Open in the playground" }).click();
@@ -151,7 +151,7 @@ describe("the site", () => {
     }
   });
 
-  it("wraps commands and their output on a phone, but not pictures", async () => {
+  it("wraps commands and their output on a phone, but not diagrams", async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     const getOverflows = async (route: string, selector: string) => {
       await page.goto(url + route);
@@ -170,7 +170,7 @@ describe("the site", () => {
     expect(Math.max(...(await getOverflows("start.html", ".language-text pre")))).to.be.above(0);
   });
 
-  it("begins the page of the policies with their list", async () => {
+  it("shows the list of policies at the top of their page", async () => {
     await page.goto(`${url}policies/`);
     const box = await page.locator(".vp-doc table").first().boundingBox();
     expect(box?.y).to.be.below(500);
@@ -201,7 +201,7 @@ describe("the site", () => {
     await page.getByText("definePlugin").first().waitFor();
   });
 
-  it("has a first command and the emergency exit on the pages of alerts and plugin errors", () => {
+  it("points to gatewright status and the emergency procedure on the pages of alerts and plugin errors", () => {
     for (const route of ["alerts/GatewrightCallsFail", "errors/GW_PLUGIN_ERROR"]) {
       expect(read(`${DIST}/${route}.html`)).to.match(/gatewright status[^]*#disabling-the-webhooks-in-an-emergency/);
     }

@@ -30,7 +30,7 @@ const noHostNetwork = definePlugin({
   },
 });
 
-describe("page of the inspector", () => {
+describe("the inspector page", () => {
   let browser: Browser;
   let page: Page;
   let store: ReviewStore;
@@ -154,7 +154,7 @@ describe("page of the inspector", () => {
     expect(await reviews("mutate sidecar.example.com").count()).to.equal(1);
   });
 
-  it("connects again after a restart of the server, and removes the reviews from before the restart", async () => {
+  it("reconnects after a server restart, and discards the earlier reviews", async () => {
     store.add(deniedPod());
     const inspector = await serve();
     await page.goto(inspector.url);
@@ -331,7 +331,7 @@ describe("page of the inspector", () => {
     await page.getByText("/validate/networkpolicies.example.com").waitFor();
   });
 
-  it("is accessible on a narrow screen in dark colors", async () => {
+  it("is accessible on a narrow screen in dark mode", async () => {
     store.add(deniedPod());
     await page.setViewportSize({ width: 400, height: 800 });
     await page.emulateMedia({ colorScheme: "dark" });

@@ -29,7 +29,7 @@ const pod = (spec: object = {}) => ({
   spec: { containers: [], ...spec },
 });
 
-describe("toTestCase(review)", () => {
+describe("toTestCases(review)", () => {
   const requests = {
     "a CREATE by a user with groups": creates(pod(), { user: "jane", groups: ["developers"] }),
     "an UPDATE of a subresource": updates(pod(), pod({ a: 1 }), { subResource: "status" }),

@@ -179,7 +179,7 @@ describe("recordReviews(options, record)", () => {
     });
   });
 
-  it("records a review after its plugin has logged an object that contains itself", async () => {
+  it("records a review whose plugin logged a circular object", async () => {
     const loop: { self?: object } = {};
     loop.self = loop;
     const logs = definePlugin({

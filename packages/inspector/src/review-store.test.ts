@@ -8,7 +8,7 @@ const review = (id: string, result: RecordedReview["result"], text = "") =>
   ({ id, result, patch: [{ op: "add", path: "/x", value: text }] }) as unknown as RecordedReview;
 
 describe("ReviewStore", () => {
-  it("stores at most 500 reviews, and removes denials last", () => {
+  it("stores at most 500 reviews, and evicts denials last", () => {
     const store = new ReviewStore();
     const removed: string[] = [];
     store.subscribe(({ removed: id }) => void (id !== undefined && removed.push(id)));
@@ -30,7 +30,7 @@ describe("ReviewStore", () => {
     expect(store.list()).to.have.length(16);
   });
 
-  it("does not keep the long text from which a message was cut", () => {
+  it("doesn't retain the original string of a truncated message", () => {
     const store = new ReviewStore();
     const megabytes = measureKeptMegabytes((text) => store.add(review(text.slice(0, 5), "denied", text.slice(0, 50))));
     expect(megabytes).to.be.below(5);

@@ -46,7 +46,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
   }
   const own = () => `127.0.0.1:${inspector.port}`;
 
-  it("rejects a host name that another site resolves to 127.0.0.1", async () => {
+  it("rejects a foreign Host header, to prevent DNS rebinding", async () => {
     for (const host of ["evil.example.com", `127.0.0.1.evil.example.com:${inspector.port}`]) {
       for (const path of ["/", "/api/events"]) {
         expect((await call(path, { Host: host })).status, host).to.equal(403);
@@ -55,7 +55,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
     expect((await call("/api/events", { Host: `localhost:${inspector.port}` })).status).to.equal(200);
   });
 
-  it("rejects requests from other sites, also with the token", async () => {
+  it("rejects cross-origin requests, even with the token", async () => {
     for (const Origin of ["https://evil.example.com", "null", "http://127.0.0.1:1"]) {
       expect((await call("/api/events", { Origin })).status, Origin).to.equal(403);
       expect((await call("/api/replay", { Origin }, "{}")).status, Origin).to.equal(403);
@@ -73,7 +73,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
     }
   });
 
-  it("allows the page only its own scripts, styles and data, and no other site to embed it", async () => {
+  it("sends a strict Content-Security-Policy and other security headers", async () => {
     const { headers } = await call("/");
     const policy = String(headers["content-security-policy"]);
     expect(policy).to.match(/^default-src 'none'; script-src 'self';/);

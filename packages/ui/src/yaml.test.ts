@@ -27,7 +27,7 @@ describe("toYamlLines(value)", () => {
     expect(lineOf("unknown")).to.equal(0);
   });
 
-  it("does not mark lines of a text as keys", () => {
+  it("doesn't mistake the lines of a multiline string for keys", () => {
     const text = lines.find(({ rest, indent }) => `${indent}${rest}`.includes("one: 1"));
     expect(text?.key).to.equal("");
   });

@@ -22,7 +22,7 @@ const pullSecrets = definePlugin({
 describe("Pods that Kubernetes creates", () => {
   const bed = useTestBed();
 
-  it("appear unchanged if a kubelet creates them for its static Pods", async () => {
+  it("are admitted unchanged if they are a kubelet's mirror Pods", async () => {
     await bed.serve([runAsNonRoot({ strict: true }), pullSecrets(), never()]);
     const { metadata, spec } = pod("etcd-n1");
     const { body: node } = await bed.plane.request("/api/v1/nodes", {
@@ -54,7 +54,7 @@ describe("Pods that Kubernetes creates", () => {
     ["Job", "indexed", `indexed-0-${random}`, { completionMode: "Indexed", completions: 1 }],
     ["CronJob", "often", `often-\\d{8}-${random}`, { schedule: "* * * * *" }],
   ] as const) {
-    it(`have names like the Pod that podTemplates reviews for the ${kind} ${name}`, async () => {
+    it(`follow the same naming pattern as the Pod that podTemplates reviews for the ${kind} ${name}`, async () => {
       const byName = definePlugin({
         name: "by-name",
         validate: {

@@ -73,7 +73,7 @@ describe("the option podTemplates, for a Deployment", () => {
     expect(spec.template.spec.securityContext).to.deep.equal({});
   });
 
-  it("does not prevent that an existing Deployment is scaled or rolled back under a stricter policy", async () => {
+  it("still allows scaling and rolling back an existing Deployment under a stricter policy", async () => {
     const revisions = [{ runAsUser: 7 }, { runAsNonRoot: false, runAsUser: 0 }];
     for (const [index, securityContext] of revisions.entries()) {
       await apply(deployment("shop", securityContext));
@@ -141,7 +141,7 @@ describe("the option podTemplates, compared with the Pods of controllers", () =>
     ["v1", "ReplicationController"],
     ["batch/v1", "Job"],
   ] as const) {
-    it(`gives plugins the template of a ${kind} as its Pod`, async () => {
+    it(`gives plugins the same Pod that the controller of a ${kind} creates`, async () => {
       const name = kind.toLowerCase();
       const labels = { app: name };
       const container = {

@@ -187,7 +187,7 @@ describe("the commands in Markdown files", () => {
   /** The scripts of this repository build it and run its tests, so this test cannot run them. */
   const isRepositoryScript = ({ command }: (typeof found)[number]) => /npm run (?!dev\b)/.test(command);
 
-  it("name only existing commands of gatewright in their sentences", async () => {
+  it("refer only to existing gatewright subcommands in prose", async () => {
     const names = new Set(found.filter(isName).map(({ command }) => command));
     expect(names).to.include("gatewright review");
     for (const name of names) {
@@ -195,7 +195,7 @@ describe("the commands in Markdown files", () => {
     }
   });
 
-  it("name only existing scripts of the repository", () => {
+  it("refer only to existing npm scripts", () => {
     for (const { page, command } of found.filter(isRepositoryScript)) {
       const own = join(dirname(page), "package.json");
       const scripts = {

@@ -45,7 +45,7 @@ describe("the folder /app of the container image", () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("has at most 30 MB", () => {
+  it("is at most 30 MB", () => {
     const modules = join(app, "node_modules");
     const files = readdirSync(modules, { recursive: true, encoding: "utf8" }).map((file) =>
       lstatSync(join(modules, file)),
@@ -54,11 +54,11 @@ describe("the folder /app of the container image", () => {
     expect(bytes).to.be.within(1e6, 30e6);
   });
 
-  it("has no command line, and no tools for tests", () => {
+  it("excludes the CLI and the testing package", () => {
     expect(find("**/{gatewright,commander,@gatewright/testing}/package.json")).to.deep.equal([]);
   });
 
-  it("has licenses, also in Markdown", () => {
+  it("keeps license files, including LICENSE.md", () => {
     expect(find("**/{LICENSE,LICENSE.md}")).to.include.members(["@kubernetes/client-node/LICENSE", "jose/LICENSE.md"]);
   });
 

@@ -89,7 +89,7 @@ describe("a custom resource that a plugin changes", () => {
     };
   }
 
-  it(`${count} random changes are stored exactly as the plugin made them`, async () => {
+  it(`is stored exactly as the plugin left it, for ${count} random changes`, async () => {
     const all = cases(small, "tree");
     const { responses, stored } = await create(all);
     for (const sample of all) {
@@ -102,7 +102,7 @@ describe("a custom resource that a plugin changes", () => {
     expect(changed.length, "scripts that change something").to.be.above(count / 2);
   });
 
-  it(`${count} objects with integers above 2^53 keep all digits`, async () => {
+  it(`keeps the precision of integers above 2^53, for ${count} random objects`, async () => {
     const all = cases(fc.oneof(small, int64), "exact");
     const { responses, stored } = await create(all);
     let changed = 0;

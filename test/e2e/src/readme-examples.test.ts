@@ -313,13 +313,13 @@ describe("the code of the guides", () => {
     }
   });
 
-  it("yaml.md: configures a ready plugin", async () => {
+  it("yaml.md: configures a built-in plugin", async () => {
     const { webhooks } = await loadConfigFile(join(await writeGuide("yaml"), "gatewright.yaml"));
     const { object } = await admit(webhooks, creates(pod()));
     expect(object).to.have.nested.property("spec.securityContext.runAsUser", 1234);
   });
 
-  it("embed.md: responds to a review in Express, and ends after SIGTERM", async () => {
+  it("embed.md: responds to a review in Express, and exits on SIGTERM", async () => {
     const listen = 'listen(0, "127.0.0.1", () => console.log(JSON.stringify(server.address())))';
     const folder = await writeGuide("embed", (code) => code.replace("listen(8443)", listen));
     await mkdir(join(folder, "node_modules"));

@@ -84,35 +84,35 @@ describe("denials of plugins, printed by kubectl", () => {
   const create = async (object: object) => (await bed.kubectl(["create", "-f", "-"], object)).stderr;
   const generated = { ...pod("unnamed"), metadata: { generateName: "web-" } };
 
-  it("with the reason Invalid name the object, also by its generated name", async () => {
+  it("include the object's name, even a generated one, if the reason is Invalid", async () => {
     await bed.serve([deniesWith("validate", invalid)]);
     expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: spec.hostname: error 0\n');
     expect(await create(generated)).to.match(/^The Pod "web-\w{5}" is invalid: spec.hostname: error 0\n$/);
   });
 
-  it("with the reason Invalid and without a field are about the object", async () => {
+  it("refer to the whole object if the reason is Invalid and there is no field", async () => {
     await bed.serve([deniesWith("validate", { reason: "Invalid" })]);
     expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: object: error 0\n');
   });
 
-  it("with the reason Invalid are all listed, under the generateName in a mutator", async () => {
+  it("are all listed under the generateName if a mutator gives the reason Invalid", async () => {
     await bed.serve([deniesWith("mutate", invalid, { reason: "Invalid" })]);
     expect(await create(generated)).to.equal(
       'The Pod "web-" is invalid: \n* spec.hostname: error 0\n* object: error 1\n',
     );
   });
 
-  it("with mixed reasons are all listed, with the name of the webhook", async () => {
+  it("are all listed with the webhook's name if their reasons differ", async () => {
     await bed.serve([deniesWith("validate", invalid, {})]);
     expect(await create(pod("x"))).to.equal(denial("spec.hostname: error 0; error 1"));
   });
 
-  it("with the reason Conflict are all listed", async () => {
+  it("are all listed if one has the reason Conflict", async () => {
     await bed.serve([deniesWith("validate", { reason: "Conflict" }, invalid)]);
     expect(await create(pod("x"))).to.match(/^Error from server \(Conflict\): .*: error 0; spec.hostname: error 1\n$/);
   });
 
-  it("with code 429 and retryAfterSeconds make kubectl try again", async () => {
+  it("make kubectl retry if they have code 429 and retryAfterSeconds", async () => {
     let busy = true;
     const calls: boolean[] = [];
     const limits = definePlugin({

@@ -13,7 +13,7 @@ describe("the GitHub workflows", () => {
     actionlint = await requireBinary(this, "actionlint");
   });
 
-  it("have no errors, also in projects of create-gatewright", async () => {
+  it("pass actionlint, including those that create-gatewright generates", async () => {
     expect(ours).not.to.have.length(0);
     expect(created).not.to.have.length(0);
     const run = promisify(execFile);
@@ -21,7 +21,7 @@ describe("the GitHub workflows", () => {
     expect(stdout).to.equal("");
   });
 
-  it("name the actions of others by commit, because tags can change", () => {
+  it("pin third-party actions to a commit", () => {
     const actions = ours.flatMap((file) =>
       [...readFileSync(file, "utf8").matchAll(/uses: (?!\.\/)(.*)/g)].map(([, action]) => action),
     );

@@ -152,7 +152,7 @@ describe("runCreate(args, process)", () => {
     expect(read("samples/with-team.yaml")).to.match(/^apiVersion: example.com\/v1\nkind: Widget\n/);
   });
 
-  it("asks nothing if it gets a folder", async () => {
+  it("doesn't prompt if a folder is given", async () => {
     const { code, out } = await run([folder], []);
     expect(code).to.equal(0);
     expect(out).to.match(/^Created /);
@@ -222,7 +222,7 @@ describe("runCreate(args, process)", () => {
       expect(read("README.md")).to.include("kubectl get crd zones.example.com");
     });
 
-    it("copies only the definition of --kind, without the fields of its cluster", async () => {
+    it("copies only the definition that --kind selects, without server-set metadata", async () => {
       await runWith(
         [secret, crd("A"), crd("B", {}, { uid: "1", resourceVersion: "2" })].join("\n---\n"),
         "--kind",
@@ -282,7 +282,7 @@ describe("runCreate(args, process)", () => {
     }
   });
 
-  it("writes no files to a folder with files, but accepts a new git repository", async () => {
+  it("rejects a non-empty folder, but accepts one that contains only .git", async () => {
     mkdirSync(join(folder, ".git"), { recursive: true });
     writeFileSync(join(folder, "notes"), "");
     expect((await run([folder])).err).to.equal(`${folder} is not empty: choose a new folder\n`);

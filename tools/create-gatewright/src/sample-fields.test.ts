@@ -5,7 +5,7 @@ import { createSampleFields, type Schema } from "./sample-fields.ts";
 describe("createSampleFields(schema)", () => {
   const text = { type: "string" };
 
-  it("returns spec and the required fields, without those of every object", () => {
+  it("returns spec and the required fields, except metadata", () => {
     const properties = { metadata: { type: "object" }, spec: { type: "object" }, status: { type: "object" }, a: text };
     expect(createSampleFields({ required: ["metadata", "a"], properties })).to.deep.equal({ a: "example", spec: {} });
   });

@@ -91,7 +91,7 @@ describe("playground with a hostile link", () => {
     await waitForResult(page, /Not checked.*doesn't include the plugin/);
   });
 
-  it("lets a plugin send nothing and read no storage, after the user agrees", async () => {
+  it("blocks a plugin's network and storage access, even after the user agrees to run it", async () => {
     const url = `${playground.url}leak.js`;
     await openPlugin(
       toPlugin(`
@@ -153,7 +153,7 @@ describe("playground with a hostile link", () => {
     await waitForResult(page, "the label is required");
   });
 
-  it("stays usable with a YAML bomb, and with a regular expression that never ends", async () => {
+  it("stays usable with a YAML bomb or catastrophic backtracking", async () => {
     const levels = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`);
     const bomb = ["a0: &a0 x", ...levels].join("\n");
     await page.goto(playground.toLink({ manifest: bomb, policies: { "registry-mirror": { mirrors: bomb } } }));

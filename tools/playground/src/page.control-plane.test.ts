@@ -56,7 +56,7 @@ async function runCommand(command: string) {
   return stdout + stderr;
 }
 
-describe("page of the playground", () => {
+describe("the playground page", () => {
   let playground: Playground;
   let page: Page;
   let problems: string[];
@@ -135,7 +135,7 @@ describe("page of the playground", () => {
     await waitForResult(page, "spec.replicas: höchstens 5");
   });
 
-  it("has a command that creates a project with the same denials, and runs no text of the manifest", async () => {
+  it("exports a command that reproduces the denials in a project, and is safe from shell injection", async () => {
     const manifest = `${DEPLOYMENT}---\nkind: ConfigMap\napiVersion: v1\nmetadata: { name: a }\ndata: { a: "\nEND\n$(echo $((6 * 7)) ran >&2)\u0003" }`;
     await page.goto(playground.toLink({ manifest, code: PLUGIN, runsCode: true }));
     await tab("Export").click();
@@ -252,7 +252,7 @@ describe("page of the playground", () => {
     await waitForResult(page, "höchstens 5");
   });
 
-  it("has no green headline for invalid objects, warnings and objects that no policy receives", async () => {
+  it("doesn't show the Allowed icon for invalid objects, warnings or unchecked objects", async () => {
     const pod = "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
     const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
     for (const [state, icon, text] of [
@@ -268,7 +268,7 @@ describe("page of the playground", () => {
     await page.locator(".cm-line.denial", { hasText: "containers:" }).waitFor();
   });
 
-  it("has a green headline for an allowed Deployment beside a Service without a policy, but not beside an excluded Deployment", async () => {
+  it("shows the Allowed icon despite an object without a policy, but not if an object is excluded", async () => {
     const allowed = DEPLOYMENT.replace("image: shop", "image: shop:1.2");
     const service = "apiVersion: v1\nkind: Service\nmetadata: { name: shop }\nspec: { ports: [{ port: 80 }] }";
     const excluded = DEPLOYMENT.replace("{ name: shop }", "{ name: dns, namespace: kube-system }");
@@ -293,7 +293,7 @@ describe("page of the playground", () => {
     await waitForResult(page, /the playground has no network.*line 7.*log: a \[1\]\sinfo: {"b":2} c/s);
   });
 
-  it("says what it cannot know, and which objects the webhook does not receive", async () => {
+  it("explains its limitations, and why the webhook skips an object", async () => {
     await page.goto(`${playground.url}#policy=ingress-hosts`);
     await waitForResult(page, "ingress-hosts reads ingresses. It sees only");
     await page.goto(playground.toLink({ namespace: "kube-system" }));
@@ -314,7 +314,7 @@ describe("page of the playground", () => {
     expect(await getResult(page).textContent()).not.to.contain("the label is required");
   });
 
-  it("has no violations of axe-core, and fits into 400 and 1280 pixels, light and dark", async () => {
+  it("passes axe-core, and fits 400 and 1280 pixels in light and dark mode", async () => {
     await page.goto(playground.toLink({ code: PLUGIN, policies: { "pod-security": {}, "zone-spread": {} } }));
     await editor("Manifest").waitFor();
     await page.evaluate(axe);

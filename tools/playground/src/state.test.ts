@@ -6,7 +6,7 @@ const throughLink = (changes: object) =>
   parseState(toFragment({ ...initialState, ...changes }).replace("state=", ""), Object.keys(initialState.policies));
 
 describe("state in a link", () => {
-  it("keeps all characters", () => {
+  it("round-trips Unicode and special characters", () => {
     const manifest = "ä 漢 🙂 ???>>> \0 %20 #&=";
     expect(throughLink({ manifest })).to.deep.equal({ ...initialState, manifest });
   });

@@ -7,7 +7,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { buildImage } from "./build-image.ts";
 
-describe("projects with the packages of a clone", () => {
+describe("a project with vendored packages", () => {
   let root: string;
 
   before(() => {
@@ -49,7 +49,7 @@ describe("projects with the packages of a clone", () => {
     expect(read(`${folder}/vendor/COMMIT`)).to.match(/^[\da-f]{40}(?:-dirty)?\n$/);
   }
 
-  it("work after a move, with another package and with a plugin from the template package", async () => {
+  it("still works after being moved, with an extra package and a plugin made with --template package", async () => {
     await runScript("create", "labels", "--template", "package");
     expect(await sh("labels", "npm test && npm pack")).to.match(/^[ℹ#] pass [4-9]$/m);
     await runScript("create", "first");
@@ -67,7 +67,7 @@ describe("projects with the packages of a clone", () => {
     expect(await sh("moved", review)).to.include("the label is required");
   });
 
-  it("get an image with each imported file, and without secrets", async () => {
+  it("builds an image that includes every imported file and no secrets", async () => {
     const imported = ["widgets.ts", "api/shop.example.com/v1.mts", "lib/read-kubeconfig.js", "data/teams.json"];
     const data = ["plugins/sidecar.yaml", "src/ca.crt"];
     const secrets = [
@@ -97,7 +97,7 @@ describe("projects with the packages of a clone", () => {
     expect(await sh("image", start)).to.include("[GW_CLUSTER_CONFIG]");
   });
 
-  it("get new packages and updates from npm run vendor", async () => {
+  it("gets new packages and updates from npm run vendor", async () => {
     fs.mkdirSync(join(root, "existing"));
     fs.writeFileSync(join(root, "existing/package.json"), '{ "type": "module" }');
     await runScript("vendor", "existing", "@gatewright/core");

@@ -182,7 +182,7 @@ describe("Gatewright in a cluster", function () {
     console.table(rows);
   });
 
-  step("a container runs as the user that a plugin sets", async () => {
+  step("makes a container run as the user that a plugin sets", async () => {
     await run(`
       kubectl delete pod user --namespace writes --ignore-not-found
       kubectl run user --namespace writes --image busybox:1.37 --restart Never -- id -u
@@ -190,7 +190,7 @@ describe("Gatewright in a cluster", function () {
     expect(await run("kubectl logs user --namespace writes")).to.equal("1234");
   });
 
-  step("two tenants have their own namespaces and quotas", async () => {
+  step("gives two tenants their own namespaces and quotas", async () => {
     const as = (user: string) => `--as ${user} --as-group dev`;
     await run(`
       kubectl delete namespace team-a team-b --ignore-not-found
@@ -209,7 +209,7 @@ describe("Gatewright in a cluster", function () {
       kubectl delete clusterrole,clusterrolebinding dev`);
   });
 
-  step("kubectl drain waits for the etcd leader, and with leader: transfer moves it", async () => {
+  step("blocks draining the etcd leader's node, unless leader is set to transfer", async () => {
     const example = resolve("examples/server/etcd");
     const guard = parse(await sh(`cat ${example}/gatewright.yaml`));
     guard.deployment.image = image;
@@ -254,7 +254,7 @@ describe("Gatewright in a cluster", function () {
       kubectl delete namespace etcd`);
   });
 
-  step("new configurations roll out", async () => {
+  step("rolls out new configurations", async () => {
     await install((config) => {
       config.log = "debug";
       config.webhooks["more.example.com"] = {
@@ -267,7 +267,7 @@ describe("Gatewright in a cluster", function () {
       kubectl rollout status deployment/gatewright --namespace ${namespace}`);
   });
 
-  step("new replicas get their share of the reviews", async () => {
+  step("rebalances reviews to new replicas", async () => {
     const deployment = `deployment/gatewright --namespace ${namespace}`;
     const scale = (replicas: number) =>
       run(`
@@ -280,7 +280,7 @@ describe("Gatewright in a cluster", function () {
       const counts = new Map<string, number>();
       for (const { metadata } of JSON.parse(pods).items) {
         if (metadata.deletionTimestamp !== undefined) continue;
-        // The NetworkPolicy can block the API server's proxy.
+        // Use port forwarding, because the NetworkPolicy can block the API server's proxy.
         const metrics = await run(`
           kubectl port-forward ${metadata.name} --namespace ${namespace} 19090:9090 >/dev/null 2>&1 &
           trap "kill $!; wait" EXIT
@@ -334,7 +334,7 @@ describe("Gatewright in a cluster", function () {
     "a plugin that blocks the process": addPlugin("for (;;);"),
   };
   for (const [fault, change] of Object.entries(faults)) {
-    step(`a rollout stops because of ${fault}`, async () => {
+    step(`halts a rollout with ${fault}`, async () => {
       // Some seconds after a rollout, the server copies its permissions for old replicas.
       const permissions = "kubectl get clusterrole gatewright-rollout --output jsonpath={.rules[0].verbs} | grep .";
       await waitUntil(() => run(permissions), { what: "the permissions for old replicas" });
@@ -350,7 +350,7 @@ describe("Gatewright in a cluster", function () {
     });
   }
 
-  step("the replicas survive catastrophic backtracking in a plugin", async () => {
+  step("survives catastrophic backtracking in a plugin", async () => {
     writeFileSync(
       join(folder, "team-name.ts"),
       `import { definePlugin } from "@gatewright/core";
@@ -386,7 +386,7 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step("the next version of the image rolls out", async function () {
+  step("rolls out a new image", async function () {
     if (commands.loadImage === undefined) this.skip();
     await sh(`docker tag ${image} ${nextImage} && ${commands.loadImage} ${nextImage}`);
     await install((config) => {
@@ -395,7 +395,7 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step("gatewright status and gatewright inspect reach the replicas", async () => {
+  step("is reachable by gatewright status and gatewright inspect", async () => {
     await install((config) => {
       config.inspector = {};
     });
@@ -409,14 +409,14 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step("gatewright certs rotate replaces the CA", async () => {
+  step("replaces its CA on gatewright certs rotate", async () => {
     const read = `kubectl get validatingwebhookconfiguration gatewright --output jsonpath='{.webhooks[0].clientConfig.caBundle}'`;
     const old = await run(read);
     await run("gatewright certs rotate");
     expect(await run(read)).not.to.include(old);
   });
 
-  step("a custom resource is converted, also during a new CA and after gatewright unregister", async () => {
+  step("keeps converting a custom resource during CA rotation and after gatewright unregister", async () => {
     writeFileSync(
       join(folder, "widgets.ts"),
       `import { defineConversion } from "@gatewright/core";
@@ -441,7 +441,7 @@ describe("Gatewright in a cluster", function () {
       });
       const old = await waitUntil(getCas, { what: "the conversion webhook", timeoutMs: 300_000 });
       expect(await getWebhook("service.namespace")).to.equal(namespace);
-      // The server registers a conversion during its rollout, and old replicas respond to it with 404.
+      // Wait until the old replicas are gone, because they respond to the new conversion with 404.
       await run(`kubectl rollout status deployment/gatewright --namespace ${namespace}`);
       const listEnding = `kubectl get pods --namespace ${namespace} --output jsonpath='{..deletionTimestamp}'`;
       await waitUntil(async () => (await run(listEnding)) === "", { what: "the end of old Pods", timeoutMs: 90_000 });
@@ -481,15 +481,15 @@ describe("Gatewright in a cluster", function () {
     await install();
   }, ["unreviewed"]);
 
-  step("all Pods of the server are deleted at the same time", async () => {
+  step("fails no request when all of its Pods are deleted at once", async () => {
     await run(`
       kubectl delete pods --all --namespace ${namespace}
       kubectl rollout status deployment/gatewright --namespace ${namespace}`);
-    // API servers keep their connections to the old Pods for some time.
+    // Keep writing while the API server still has connections to the old Pods.
     await delay(10_000);
   });
 
-  step("Prometheus can read the metrics with the ServiceMonitor", async () => {
+  step("exposes its metrics through the ServiceMonitor", async () => {
     await addDefinition("monitoring.coreos.com/v1", "ServiceMonitor");
     await install((config) => {
       config.deployment.serviceMonitor = { enabled: true };
@@ -514,7 +514,7 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step("the emergency commands let requests pass in an outage", async () => {
+  step("stops blocking requests in an outage after the emergency commands", async () => {
     const create = "kubectl create configmap emergency --namespace writes --dry-run=server";
     /** Runs commands while no replica can start. Then creates an object, and installs the server again. */
     const runInOutage = async (commands: string) => {
@@ -538,7 +538,7 @@ describe("Gatewright in a cluster", function () {
   }, ["failed", "unreviewed"]);
 
   step(
-    "the cluster recovers from a power cut",
+    "recovers from a power cut",
     async function () {
       if (commands.cutPower === undefined) this.skip();
       await sh(commands.cutPower);
@@ -548,7 +548,7 @@ describe("Gatewright in a cluster", function () {
   );
 
   step(
-    "only signed images run, also after a power cut without the registry",
+    "admits only signed images, even after a power cut without the registry",
     async function () {
       const { registry, cutPower } = commands;
       if (registry === undefined || cutPower === undefined) return this.skip();
@@ -583,7 +583,7 @@ describe("Gatewright in a cluster", function () {
           kubectl rollout status deployment/gatewright --namespace ${namespace}
           kubectl delete namespace signed --ignore-not-found
           kubectl create namespace signed`);
-        // API servers keep their connections to the old replicas for some time.
+        // Wait for the API server to drop its connections to the old replicas.
         await delay(10_000);
         await expectFailure(`${kubectl} run unsigned --image ${web}:2`, /has no signature/);
         // Only this node gets the image before the registry stops.
@@ -623,7 +623,7 @@ describe("Gatewright in a cluster", function () {
   );
 
   step(
-    "the server accepts only the API server with its client certificate",
+    "accepts the API server when it requires a client certificate",
     async function () {
       if (commands.restartApiServer === undefined) this.skip();
       const clients = parse(
@@ -641,7 +641,7 @@ describe("Gatewright in a cluster", function () {
     ["failed"],
   );
 
-  step("the server runs and rolls out in the network of its nodes", async () => {
+  step("runs and rolls out with hostNetwork", async () => {
     const useHostNetwork: Change = (config) => {
       config.deployment.hostNetwork = true;
     };
@@ -658,12 +658,12 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step("examples/custom-webhook is installed, upgraded and removed as its README says", async function () {
+  step("installs, upgrades and removes examples/custom-webhook as its README says", async function () {
     const { loadImage } = commands;
     if (loadImage === undefined) return this.skip();
     const example = resolve("examples/custom-webhook");
     const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split("## Run it in a cluster");
-    // The nodes get the image without a registry.
+    // Load the image into the nodes instead of pushing it to a registry.
     const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, block = ""]) =>
       block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
     );
@@ -691,13 +691,13 @@ describe("Gatewright in a cluster", function () {
     expect(await findObjects("custom-webhook")).to.equal("");
   });
 
-  step("the tutorial ends with webhooks in the cluster", async function () {
+  step("deploys and removes the tutorial's webhooks", async function () {
     const { loadImage } = commands;
     if (loadImage === undefined) return this.skip();
     const reader = createReader(folder);
     for (const number of [1, 2, 3, 4]) await reader.follow(number);
     reader.writeFiles(5);
-    // The nodes get the image without a registry.
+    // Load the image into the nodes instead of pushing it to a registry.
     await reader.follow(6, (block) => reader.sh(block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`)));
     expect(await findObjects("databases")).to.equal("");
   });
@@ -712,7 +712,7 @@ describe("Gatewright in a cluster", function () {
     ["services", CLIENTS],
   ] as const) {
     step(
-      `the webhooks are unregistered if an uninstallation begins with the ${first}`,
+      `unregisters its webhooks if an uninstallation begins with the ${first}`,
       async () => {
         const ours = `--namespace ${namespace} --selector app.kubernetes.io/instance=gatewright`;
         const stop = new AbortController();
@@ -724,14 +724,14 @@ describe("Gatewright in a cluster", function () {
             what: "no webhooks",
           });
           await run(`kubectl delete services ${ours}`);
-          // A server that registers again would do it in this time.
+          // Leave enough time for the server to re-register, which it must not do.
           await delay(3_000);
           expect(await run(list)).not.to.include("gatewright");
         } finally {
           stop.abort();
         }
         expect((await creating).failed).to.be.at.most(maxFailed);
-        // The tokens of the old Pods belong to the deleted ServiceAccount.
+        // Replace the old Pods, whose tokens belong to the deleted ServiceAccount.
         if (first === "serviceaccounts") await run(`kubectl delete deployments ${ours}`);
         await install();
       },
@@ -739,7 +739,7 @@ describe("Gatewright in a cluster", function () {
     );
   }
 
-  step("nothing is left after an uninstallation", async () => {
+  step("leaves nothing behind after an uninstallation", async () => {
     await run(`
         gatewright manifests | kubectl delete -f -
         kubectl delete resourcequotas,limitranges --all-namespaces \
@@ -748,7 +748,7 @@ describe("Gatewright in a cluster", function () {
   }, ["unreviewed"]);
 
   step(
-    "the Helm chart installs, upgrades and uninstalls the server",
+    "can be installed, upgraded and uninstalled with the Helm chart",
     async function () {
       const helm = await requireBinary(this, "helm");
       await run(`

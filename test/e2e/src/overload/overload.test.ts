@@ -102,7 +102,7 @@ describe("a server with the default resources for conversions", () => {
     expect(await send(CONVERT, conversionReview(2, 786_000, "{}"), "300s")).to.equal(200);
   });
 
-  it("keeps a margin during four conversions of 19.7 MB with the most values", async () => {
+  it("keeps memory headroom during four worst-case conversions of 19.7 MB", async () => {
     const body = conversionReview(2, 1, `"${"a".repeat(7_500_000)}"${",{}".repeat(780_000)}`);
     // The server closes some connections, because the bodies and responses don't fit into its buffers together.
     const statuses = await Promise.all([1, 2, 3, 4].map(() => send(CONVERT, body, "300s").catch(() => undefined)));

@@ -78,7 +78,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
     });
   }
 
-  describe("started", () => {
+  describe("once started", () => {
     let child: ChildProcess;
     let url: string;
     let ended: Promise<unknown[]>;
@@ -171,7 +171,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
       }
     });
 
-    it("ends after Ctrl-C", async () => {
+    it("exits on Ctrl-C", async () => {
       child.kill("SIGINT");
       expect((await ended)[0]).to.equal(0);
     });

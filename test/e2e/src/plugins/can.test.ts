@@ -81,7 +81,7 @@ describe("context.can, in a server with the permissions of its manifests", () =>
     return status === 201;
   }
 
-  it("responds as RBAC does", async () => {
+  it("agrees with RBAC", async () => {
     await serve("enforce");
     const { namespace } = bed;
     const proxy = { verb: "get", resource: "v1/nodes/proxy" };
@@ -103,7 +103,7 @@ describe("context.can, in a server with the permissions of its manifests", () =>
     }
   });
 
-  it("responds for another subject and for a path as the API server responds to kubectl --as", async () => {
+  it("agrees with kubectl --as for other subjects and for non-resource URLs", async () => {
     await serve("enforce");
     const { namespace } = bed;
     const allow = (path: string) => [{ nonResourceURLs: [path], verbs: ["get"] }];
@@ -134,13 +134,13 @@ describe("context.can, in a server with the permissions of its manifests", () =>
 
   const log = () => ({ verb: "get", resource: "v1/pods/log", namespace: bed.namespace });
 
-  it("responds in a dry run", async () => {
+  it("works in a dry run", async () => {
     await serve("enforce");
     const dry = { query: "?dryRun=All" };
     expect([await can(log(), dry), await can({ ...log(), verb: "list" }, dry)]).to.deep.equal([true, false]);
   });
 
-  it("responds with enforcement warn", async () => {
+  it("works in warn mode", async () => {
     await serve("warn");
     expect((await ask(log())).headers.warning).to.equal(undefined);
     expect((await ask({ ...log(), verb: "list" })).headers.warning).to.include("would deny: you may not");

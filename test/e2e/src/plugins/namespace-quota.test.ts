@@ -45,7 +45,7 @@ describe("namespace-quota in a new namespace", () => {
     expect(status.used["limits.cpu"]).to.equal("400m");
   });
 
-  it("never allows more objects than the limit, also not to clients that try without a pause", async () => {
+  it("never exceeds the limit, even when concurrent clients retry in a tight loop", async () => {
     const path = pathOf(await bed.createNamespace(), "configmaps");
     let created = 0;
     const client = async () => {

@@ -150,7 +150,7 @@ describe("namespace-tenancy", () => {
     }
   });
 
-  it("serves all namespaces after an owner has changed her RoleBinding without a review", async () => {
+  it("keeps reconciling all namespaces after an owner edits her RoleBinding while the webhooks are unregistered", async () => {
     await tenancy.createNamespace("eve", { name: "odd" });
     await tenancy.createNamespace("alice", { name: "even", annotations: { [MEMBERS]: '["bob"]' } });
     await tenancy.stop();

@@ -61,7 +61,7 @@ describe("the approvals of namespace-tenancy", () => {
     });
   }
 
-  it("are marked and deleted with warn, so that a removed member cannot return", async () => {
+  it("stay up to date in warn mode, so that a removed member can't add themselves back", async () => {
     const name = "returning";
     await tenancy.replace("warn");
     await tenancy.request("amy", NAMESPACES, { body: { metadata: { name, annotations: { [MEMBERS]: '["max"]' } } } });
@@ -78,7 +78,7 @@ describe("the approvals of namespace-tenancy", () => {
     expect(await readsSecrets("max", name)).to.equal(false);
   });
 
-  it("are not written with warn for owners that agree with a forged RoleBinding", async () => {
+  it("aren't written in warn mode for owners that are backed only by a forged RoleBinding", async () => {
     const name = "planted";
     const bindings = `${RBAC}/namespaces/${name}/rolebindings`;
     await tenancy.replace("warn");
@@ -118,7 +118,7 @@ describe("the approvals of namespace-tenancy", () => {
     await tenancy.createNamespace("amy", { name: "after-labelled" });
   });
 
-  it("store no long values of a forged review", async () => {
+  it("don't store oversized values from a forged review", async () => {
     await tenancy.replace("enforce");
     const configuration = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
     const [{ clientConfig }] = (await tenancy.plane.request(configuration)).body.webhooks;

@@ -16,7 +16,7 @@ async function readBlock(text: string) {
   return (block?.[1] ?? "").split("\n---\n").map((document) => parse(document));
 }
 
-describe("the pages of namespace-tenancy", () => {
+describe("the namespace-tenancy docs", () => {
   const tenancy = useInstalledTenancy();
   const configurations = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
 
@@ -57,7 +57,7 @@ describe("the pages of namespace-tenancy", () => {
     }
   });
 
-  it("are right that EndpointSlices follow their Pods and owners keep reading while the server is down", async () => {
+  it("correctly state that EndpointSlice writes and owners' reads still work while the server is down", async () => {
     await tenancy.replace("enforce");
     await tenancy.createNamespace("alice", { name: "outage" });
     await tenancy.stop();

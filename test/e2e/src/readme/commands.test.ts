@@ -108,7 +108,7 @@ describe("the commands of README.md", () => {
     });
   });
 
-  it("npm run dev prints the URL of a page that has each review", async () => {
+  it("npm run dev prints the URL of the inspector, which shows the reviews", async () => {
     const [, url = "", token = ""] = /Inspector: (\S+)#token=(\S+)/.exec(dev.output) ?? [];
     const { body } = await fetch(`${url}api/events`, {
       headers: { authorization: `Bearer ${token}` },
@@ -122,7 +122,7 @@ describe("the commands of README.md", () => {
     expect(events).to.include("the label is required");
   });
 
-  it("npm run dev uses a saved file, such as one with a built-in policy", async () => {
+  it("npm run dev hot-reloads a configuration that adds a built-in policy", async () => {
     const [, config = ""] = /```ts\n(\/\/ gatewright\.config\.ts\n.*?)```/s.exec(readme) ?? [];
     const file = join(project, "gatewright.config.ts");
     const generated = readFileSync(file, "utf8");
@@ -207,7 +207,7 @@ describe("the commands of README.md", () => {
     await until(async () => (await sh(create)).code === 0, "the end of the webhook");
   });
 
-  it("the template package passes its tests, and is packed", async () => {
+  it("--template package creates a package that passes its tests and can be packed", async () => {
     await stopAll();
     // npm adapts the first project's node_modules, because unpacking Node and all packages again takes half a minute.
     // `clone/create.test.ts` installs this template from nothing.

@@ -41,14 +41,14 @@ const labels = definePlugin({
   },
 });
 
-describe("the guarantees of README.md", () => {
+describe("a server, as README.md guarantees,", () => {
   const bed = useTestBed();
 
   for (const [failurePolicy, exitCode] of [
     ["Fail", 1],
     ["Ignore", 0],
   ] as const) {
-    it(`failurePolicy ${failurePolicy} decides if a plugin throws`, async () => {
+    it(`follows failurePolicy ${failurePolicy} if a plugin throws`, async () => {
       await bed.serve([broken()], { failurePolicy });
       const created = await bed.kubectl(["create", "-f", "-"], pod(failurePolicy.toLowerCase()));
       expect(created.exitCode, created.stderr).to.equal(exitCode);
@@ -56,13 +56,13 @@ describe("the guarantees of README.md", () => {
     });
   }
 
-  it("a denial still applies if another plugin throws", async () => {
+  it("still denies a request if another plugin throws", async () => {
     await bed.serve([broken(), denies()], { failurePolicy: "Ignore" });
     const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("denied"));
     expect(stderr).to.include(`"${webhookName}" denied the request: not this one`);
   });
 
-  it("a patch contains only the change of the plugin, so large integers keep their digits", async () => {
+  it("patches only what the plugin changed, so that large integers keep their precision", async () => {
     await bed.serve([labels()]);
     const template = { spec: { ...pod("").spec, restartPolicy: "Never" } };
     const spec = { activeDeadlineSeconds: 0, template };
@@ -74,7 +74,7 @@ describe("the guarantees of README.md", () => {
     expect(text).to.include('"seen":"yes"').and.include('"activeDeadlineSeconds":9007199254740993');
   });
 
-  it("no request fails while the certificate is renewed and a new replica replaces the old one", async () => {
+  it("fails no request while its certificate is renewed and a new replica replaces the old one", async () => {
     const authority = await createAuthority();
     const cert = join(bed.cluster.folder, "tls.crt");
     const key = join(bed.cluster.folder, "tls.key");

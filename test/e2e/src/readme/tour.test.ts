@@ -85,7 +85,7 @@ describe("npm start", () => {
     await until(isDeleted, "the deletion of a second Pod");
   });
 
-  it("prints the URL of a page that has each review", async () => {
+  it("prints the URL of the inspector, which shows the reviews", async () => {
     const { body } = await fetch(`${find(/Each review: +(\S+)/)}/api/events`);
     let events = "";
     // The response does not end.

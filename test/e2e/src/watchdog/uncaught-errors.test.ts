@@ -36,11 +36,11 @@ function* corrupt(value: unknown): Generator {
   }
 }
 
-describe("serve() stays ready", () => {
+describe("serve()", () => {
   const { startServer } = useProcesses();
 
   for (const watchdog of ["on", "off"]) {
-    it(`if a request makes a plugin leave errors uncaught, with the watchdog ${watchdog}`, async () => {
+    it(`stays ready if a plugin leaves errors uncaught, with the watchdog ${watchdog}`, async () => {
       const { send, post, call, prints } = await startServer({ script, env: { WATCHDOG: watchdog } });
       await send("careless", "");
       await post("/convert/things.example.com", conversionReview);
@@ -53,7 +53,7 @@ describe("serve() stays ready", () => {
     });
   }
 
-  it("if any field of a review is malformed", async () => {
+  it("stays ready if any field of a review is malformed", async () => {
     const { post, call } = await startServer({ script });
     for (const body of corrupt(admissionReview)) {
       await Promise.all(["mutate", "validate"].map((phase) => post(`/${phase}/strict.example.com`, body as object)));
@@ -62,7 +62,7 @@ describe("serve() stays ready", () => {
     expect(await call("GET", "/readyz")).to.include({ status: 200 });
   });
 
-  it("if the HTTP request is malformed or incomplete", async () => {
+  it("stays ready if the HTTP request is malformed or incomplete", async () => {
     const { url, call } = await startServer({ script });
     const post = "POST /validate/strict.example.com HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n";
     const requests = [

@@ -99,13 +99,13 @@ describe("the watchdog", () => {
     expect(await send("innocent", "", CONTROLLER)).to.include(ALLOWED);
   });
 
-  describe("and the liveness probe", () => {
+  describe("liveness probe", () => {
     type Server = Awaited<ReturnType<typeof startServer>>;
     const timeOutThrice = async (send: () => Promise<string>) => {
       for (const response of await Promise.all([send(), send(), send()])) expect(response).to.include(TIMEOUT);
     };
 
-    it("fails it if a terminated handler has left a lock held", async () => {
+    it("fails if a terminated handler has left a lock held", async () => {
       const { send, probe, prints } = await startServer({ env: FAST });
       expect(await send("guilty", "lockAndBlock", "mallory")).to.include(TIMEOUT);
       expect(await probe()).to.equal("200 ok");
@@ -114,7 +114,7 @@ describe("the watchdog", () => {
       await prints(/failing the liveness probe/);
     });
 
-    it("fails it if the termination has interrupted another plugin that awaited the same promise", async () => {
+    it("fails if the termination has interrupted another plugin that awaited the same promise", async () => {
       const { review, probe, prints } = await startServer({ env: FAST });
       const sendPair = (data: object, user: string) => review("/validate/pair.example.com", { data }, user);
       expect(await sendPair({ do: "lockUntilBoth", second: "blockAfterBoth" }, "mallory")).to.include(TIMEOUT);
@@ -140,7 +140,7 @@ describe("the watchdog", () => {
       ],
     };
     for (const [title, [prepare, action]] of Object.entries(otherTimeouts)) {
-      it(`passes it if a plugin times out ${title}`, async () => {
+      it(`passes if a plugin times out ${title}`, async () => {
         const server = await startServer({ env: FAST });
         await prepare(server);
         await timeOutThrice(() => server.send("guilty", action));
@@ -229,7 +229,7 @@ describe("the watchdog", () => {
     }
   });
 
-  it("restores Object and its prototype after a mutator has used the keys of a user", async () => {
+  it("restores Object and its prototype after prototype pollution in a mutator", async () => {
     const { review, prints } = await startServer();
     const mutate = (annotations: object) =>
       review("/mutate/copy.example.com", { metadata: { name: "a", annotations } }, "mallory");
