@@ -1,7 +1,7 @@
 import { glob, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { AdmissionObject } from "@gatewright/core";
-import { requireGoModule } from "@gatewright/test-helpers";
+import { kubernetesVersions, requireGoModule } from "@gatewright/test-helpers";
 import type { Context } from "mocha";
 import { parse } from "yaml";
 
@@ -17,7 +17,7 @@ export interface PublishedPod {
 }
 
 /** The newest release of Kubernetes' implementation, even if the control plane of our tests is older. */
-const MODULE = "k8s.io/pod-security-admission@v0.37.3";
+const MODULE = `k8s.io/pod-security-admission@${kubernetesVersions.newest.replace(/^1/, "v0")}`;
 
 /**
  * Reads the Pods of Kubernetes' implementation, for all versions of the standards.

@@ -11,8 +11,6 @@ describe("the versions of the binaries that tests build", () => {
   it("are the same as in the go.mod files", () => {
     for (const [module, required] of [
       ["kubernetes", `k8s.io/kubernetes v${kubernetesVersions.default}`],
-      ["kubernetes-oldest", `k8s.io/kubernetes v${kubernetesVersions.oldest}`],
-      ["kubernetes-newest", `k8s.io/kubernetes v${kubernetesVersions.newest}`],
       ["etcd", `go.etcd.io/etcd/server/v3 v${controlPlaneVersions.etcd}`],
       ["actionlint", `github.com/rhysd/actionlint v${binarySets.actionlint.version}`],
       ["helm", `helm.sh/helm/v3 v${binarySets.helm.version}`],

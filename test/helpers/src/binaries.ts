@@ -2,6 +2,7 @@
  * Finds the binaries that our tests run, and builds them with Go where they cannot be downloaded.
  * `npm run control-plane` does this for the control plane, and prints the folder.
  */
+import { readFileSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
@@ -27,9 +28,16 @@ interface BinarySet {
 /** The Kubernetes releases for tests. The script `test:kubernetes-versions` uses the oldest and the newest one. */
 export const kubernetesVersions = {
   default: controlPlaneVersions.kubernetes,
-  oldest: "1.30.14",
-  newest: "1.37.3",
+  oldest: readKubernetesVersion("kubernetes-oldest"),
+  newest: readKubernetesVersion("kubernetes-newest"),
 };
+
+function readKubernetesVersion(module: string): string {
+  const file = join(import.meta.dirname, "../go", module, "go.mod");
+  const [, version] = /\tk8s\.io\/kubernetes v(\S+)/.exec(readFileSync(file, "utf8")) ?? [];
+  if (version === undefined) throw new Error(`${file} doesn't require k8s.io/kubernetes`);
+  return version;
+}
 
 type KubernetesRelease = keyof typeof kubernetesVersions;
 

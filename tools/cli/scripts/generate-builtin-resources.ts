@@ -45,6 +45,9 @@ export function toServedResources(lists: readonly ApiResourceList[]): ServedReso
 function toSource(gitVersion: string, resources: readonly ServedResource[]): string {
   return `// Generated from the discovery of kube-apiserver ${gitVersion} by \`npm run generate:resources\`. Do not edit.
 
+/** The Kubernetes release that the built-in resources come from. @internal */
+export const KUBERNETES_VERSION = "${gitVersion.slice(1).split(".", 2).join(".")}";
+
 export const discoveredResources = ${JSON.stringify(resources)};
 `;
 }

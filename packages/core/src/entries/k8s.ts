@@ -8,6 +8,7 @@ export {
   type ServedResource,
 } from "../k8s/builtin-resources.ts";
 export { createRequest, type RequestContent } from "../k8s/create-request.ts";
+export { KUBERNETES_VERSION } from "../k8s/discovered-resources.ts";
 export { type LabelRequirement, matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
 export { isEqualData, isRecord } from "../json/values.ts";
 export {

@@ -9,7 +9,7 @@ export interface ServedResource {
   readonly subresources: readonly string[];
 }
 
-/** The built-in resources of Kubernetes 1.36, in their stable and beta versions. Custom resources are not included. */
+/** The built-in resources of Kubernetes, in their stable and beta versions. Custom resources are not included. */
 export const builtinResources: readonly ServedResource[] = discoveredResources;
 
 /**

@@ -1,5 +1,8 @@
 // Generated from the discovery of kube-apiserver v1.36.3 by `npm run generate:resources`. Do not edit.
 
+/** The Kubernetes release that the built-in resources come from. @internal */
+export const KUBERNETES_VERSION = "1.36";
+
 export const discoveredResources = [
   { group: "", resource: "bindings", versions: ["v1"], namespaced: true, subresources: [] },
   { group: "", resource: "configmaps", versions: ["v1"], namespaced: true, subresources: [] },

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { KubernetesObject, LabelSelector, MatchCondition, Rule, WebhookEndpoint } from "@gatewright/core";
+import { webhookSchema } from "@gatewright/core/config";
 import type { Phase } from "@gatewright/core/config";
 import { toMatchConditions, toNamespaceSelector, type InstallationRef } from "./exclusions.ts";
 
@@ -191,7 +192,7 @@ export function toRegisteredWebhook(
       scope: rule.scope ?? "*",
     })),
     failurePolicy: endpoint.failurePolicy,
-    matchPolicy: endpoint.matchPolicy ?? "Equivalent",
+    matchPolicy: endpoint.matchPolicy ?? webhookSchema.properties.matchPolicy.default,
     namespaceSelector: asStored(toNamespaceSelector(rules, endpoint.namespaceSelector, disabled, installation)),
     objectSelector: asStored(endpoint.objectSelector ?? {}),
     ...(matchConditions.length > 0 && { matchConditions }),
@@ -200,7 +201,9 @@ export function toRegisteredWebhook(
     admissionReviewVersions: ["v1"],
     // Mutators must also see the changes by later webhooks. Mutators are idempotent anyway, because the API server can
     // call any webhook twice.
-    ...(phase === "mutate" && { reinvocationPolicy: endpoint.reinvocationPolicy ?? "IfNeeded" }),
+    ...(phase === "mutate" && {
+      reinvocationPolicy: endpoint.reinvocationPolicy ?? webhookSchema.properties.reinvocationPolicy.default,
+    }),
   };
 }
 

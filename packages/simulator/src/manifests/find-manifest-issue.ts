@@ -1,6 +1,6 @@
 /** Finds common errors for which the API server rejects an object. Plugins would allow such objects, or throw. */
 import { builtinResources, type KubernetesObject } from "@gatewright/core";
-import { getPlural, isRecord } from "@gatewright/core/k8s";
+import { getPlural, isRecord, KUBERNETES_VERSION } from "@gatewright/core/k8s";
 import { asArray, getPath } from "../objects/unstructured.ts";
 import { OBJECTS } from "../review/defaults-table.ts";
 import { getTemplatePath } from "../review/defaults.ts";
@@ -68,5 +68,5 @@ function describeRemovedVersion({ apiVersion, kind }: KubernetesObject): string 
   if (replacement === undefined && !version.includes("beta")) return undefined;
   const hint =
     replacement === undefined ? "" : `: use ${[replacement.group, replacement.versions[0]].filter(Boolean).join("/")}`;
-  return `Kubernetes 1.36 has no ${kind} in ${apiVersion}${hint}`;
+  return `Kubernetes ${KUBERNETES_VERSION} has no ${kind} in ${apiVersion}${hint}`;
 }

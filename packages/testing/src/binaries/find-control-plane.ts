@@ -24,7 +24,7 @@ const BINARIES = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"
 export interface FindControlPlaneOptions {
   /**
    * Requires exactly these versions, whatever the source.
-   * @default Kubernetes 1.30 to 1.37, and `controlPlaneVersions` for a download
+   * @default any tested Kubernetes release, and `controlPlaneVersions` for a download
    */
   versions?: ControlPlaneVersions;
   /** The base URLs of the Kubernetes and etcd releases, for example on a mirror. @default the official ones */
