@@ -22,9 +22,14 @@ export class PluginMonitor {
     });
   }
 
-  /** Whether one of the plugin's handlers has run. */
+  /** Whether one of the plugin's handlers has started. */
   get wasCalled(): boolean {
     return this.#wasCalled;
+  }
+
+  /** Call this before the handler, because a handler that the watchdog terminates never ends. */
+  recordCall(): void {
+    this.#wasCalled = true;
   }
 
   get hasUncaught(): boolean {
@@ -36,9 +41,6 @@ export class PluginMonitor {
       sharedValueAdded: (path) => {
         const message = `the mutator adds the same value at ${path} in each review, so data can leak from one object to another; add a copy with clone() from @gatewright/core`;
         this.#sharedValueProblem ??= { key: "shared value", message };
-      },
-      handlerEnded: () => {
-        this.#wasCalled = true;
       },
       callAfterEnd: (_plugin, method, _request, hasTimedOut) => {
         this.#uncaught.add(

@@ -95,8 +95,10 @@ async function startPipeline(monitor: PluginMonitor, testCase: ListedCase) {
   const { request, webhook, timeoutSeconds, podTemplates = "off" } = testCase;
   const observer: NonNullable<PipelineOptions["observer"]> = {
     ...monitor.createObserver(),
-    aroundHandler: ({ context }, next) =>
-      next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
+    aroundHandler({ context }, next) {
+      monitor.recordCall();
+      return next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read)));
+    },
   };
   const entry = { plugin: monitor.plugin, ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
   const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates, plugins: [entry] } };

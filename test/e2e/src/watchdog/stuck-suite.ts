@@ -1,4 +1,4 @@
-/** A suite for `node --test` whose plugin blocks the event loop forever. */
+/** A suite whose plugin blocks the event loop forever. */
 import { definePlugin } from "@gatewright/core";
 import { creates, PluginTester } from "@gatewright/testing";
 

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import { connectCluster } from "@gatewright/kubernetes";
 import { startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
@@ -312,9 +313,15 @@ describe("the watchdog", () => {
     socket.close();
   });
 
-  it("names the plugin and its line in PluginTester", async () => {
-    const { prints, exited } = startProcess(["--test", "--test-reporter=spec", "stuck-suite.ts"]);
-    await prints(/team-name\\?" blocked the event loop.*stuck-suite\.ts:\d+/s);
-    expect(await exited).to.include(1);
-  });
+  // Under mocha, the watchdog terminates the handler. `node --test` can enable async hooks, so it may have to exit.
+  for (const [runner, args] of Object.entries({
+    "node --test": ["--test", "--test-reporter=spec"],
+    mocha: [fileURLToPath(import.meta.resolve("mocha/bin/mocha.js")), "--no-config", "--bail", "--timeout=0"],
+  })) {
+    it(`names the plugin and its line in PluginTester: ${runner}`, async () => {
+      const { prints, exited } = startProcess([...args, "stuck-suite.ts"]);
+      await prints(/team-name\\?" blocked the event loop.*stuck-suite\.ts:\d+/s);
+      expect(await exited).to.include(1);
+    });
+  }
 });
