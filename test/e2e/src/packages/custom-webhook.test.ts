@@ -19,10 +19,16 @@ interface ReviewBody {
 describe("examples/custom-webhook, installed from a registry", () => {
   let project: PackedProject;
   let readme: string;
+  let readmeFiles: { code: string; file: string | undefined }[];
 
   before(async () => {
     project = copyProject("examples/custom-webhook");
     readme = readFileSync(join(project.folder, "README.md"), "utf8");
+    // Add the README's code to the project, so that the project's own checks and tests cover it.
+    readmeFiles = findSnippets("README.md", readme)
+      .filter(({ language }) => language === "ts")
+      .map(({ code }) => ({ code, file: /^\/\/ ([\w.-]+)\n/.exec(code)?.[1] }));
+    for (const { code, file } of readmeFiles) writeFileSync(join(project.folder, "src", `${file}`), code);
     await project.expectRun("npm", "install");
   });
   after(() => project.remove());
@@ -44,11 +50,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
   });
 
   it("has a README with one more plugin and its test", () => {
-    const shown = findSnippets("README.md", readme).filter(({ language }) => language === "ts");
-    const files = shown.map(({ code }) => ({ code, file: /^\/\/ ([\w.-]+)\n/.exec(code)?.[1] }));
-    expect(files.map(({ file }) => file)).to.deep.equal(["no-host-path.ts", "no-host-path.test.ts"]);
-    // The next tests also check and run these files.
-    for (const { code, file } of files) writeFileSync(join(project.folder, "src", `${file}`), code);
+    expect(readmeFiles.map(({ file }) => file)).to.deep.equal(["no-host-path.ts", "no-host-path.test.ts"]);
   });
 
   it("compiles with its own TypeScript", async () => {
@@ -165,8 +167,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
       if ((await run("curl", ["--version"]).catch(() => undefined)) === undefined) this.skip();
       for (const [, command = "", response] of shown) {
         const here = command.replace("https://127.0.0.1:8443", url);
-        const { cwd, env } = { cwd: project.folder, env: project.env };
-        const { stdout } = await run("sh", ["-c", here], { cwd, env });
+        const { stdout } = await run("sh", ["-c", here], { cwd: project.folder, env: project.env });
         expect(stdout).to.equal(response);
       }
     });
