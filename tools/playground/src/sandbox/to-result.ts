@@ -19,49 +19,67 @@ const listCertainCalls = (review: RequestReview | undefined) =>
   review?.calls.filter(({ uncertainty }) => uncertainty === undefined) ?? [];
 
 /** @param review - undefined if the API server rejects the object without a webhook */
-export function toResult(
-  source: SourceObject,
-  { request, validationError, invalidField = "kind", placeOf }: Subject,
-  review: SubjectReview | undefined,
-): ObjectResult {
+export function toResult(source: SourceObject, subject: Subject, review: SubjectReview | undefined): ObjectResult {
+  const { request, validationError } = subject;
   const calls = listCertainCalls(review);
   const rejection = calls.find(
     ({ outcome: { kind }, endpoint }) => kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
   );
-  const objectFindings: Finding[] = validationError
-    ? [{ plugin: validationError.plugin, kind: "denial", message: validationError.message, field: invalidField }]
-    : calls.flatMap(toFindings);
-  const all = [...objectFindings, ...toPodFindings(review, objectFindings)];
-  // Deduplicate, because a reinvoked webhook repeats its findings.
-  const unique = [...new Map(all.map((finding) => [JSON.stringify(finding), finding])).values()];
-  const yaml = unique.some(({ field }) => field) ? toYamlLines(source.object) : undefined;
-  const findings = unique.map(({ field, ...finding }) => {
-    if (!field || yaml === undefined) return finding;
-    const manifestLine = placeOf(toPointer(field)).line;
-    return { ...finding, field, manifestLine, lineIndex: yaml.lineOf(field) };
-  });
-
-  const diffs = [
-    { title: "Changes", before: request.object, after: review },
-    { title: "Changes to its Pods", before: review?.pods?.request.object, after: review?.pods },
-  ]
-    .filter(({ after }) => rejection === undefined && after?.patch.length)
-    .map(({ title, before, after }) => ({ title, hunks: diffYaml(before, after?.object) }));
-
-  const name = request.name ?? request.object?.metadata?.generateName ?? "";
-  const responses = calls.map(({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }));
-  const warnings = new Set(responses.flatMap(({ warnings = [] }) => warnings));
-  const last = validationError ? `error: ${validationError.message}` : formatResponse(request, name, rejection);
   let result: ObjectResult["result"] = review?.patch.length ? "changed" : "allowed";
   if (validationError || rejection) result = rejection?.outcome.kind === "error" ? "error" : "denied";
+  const name = request.name ?? request.object?.metadata?.generateName ?? "";
+  const response = validationError ? `error: ${validationError.message}` : formatResponse(request, name, rejection);
   return {
     title: `${request.kind.kind} ${name}`,
     result,
-    findings,
-    diffs,
-    lines: yaml?.lines ?? [],
-    output: [...[...warnings].map((warning) => `Warning: ${warning}`), last],
+    ...locateFindings(listFindings(subject, review), source, subject),
+    diffs: rejection === undefined ? listDiffs(request, review) : [],
+    output: [...formatWarnings(request, calls), response],
   };
+}
+
+/** Returns the findings for an object, followed by those for its Pods. */
+function listFindings(
+  { validationError, invalidField = "kind" }: Subject,
+  review: SubjectReview | undefined,
+): Finding[] {
+  const objectFindings: Finding[] = validationError
+    ? [{ plugin: validationError.plugin, kind: "denial", message: validationError.message, field: invalidField }]
+    : listCertainCalls(review).flatMap(toFindings);
+  const findings = [...objectFindings, ...toPodFindings(review, objectFindings)];
+  // Deduplicate, because a reinvoked webhook repeats its findings.
+  return [...new Map(findings.map((finding) => [JSON.stringify(finding), finding])).values()];
+}
+
+/** Adds line numbers to the findings that name a field, and returns the YAML lines that `lineIndex` refers to. */
+function locateFindings(
+  findings: readonly Finding[],
+  source: SourceObject,
+  { placeOf }: Subject,
+): Pick<ObjectResult, "findings" | "lines"> {
+  const yaml = findings.some(({ field }) => field) ? toYamlLines(source.object) : undefined;
+  const located = findings.map(({ field, ...finding }) => {
+    if (!field || yaml === undefined) return finding;
+    return { ...finding, field, manifestLine: placeOf(toPointer(field)).line, lineIndex: yaml.lineOf(field) };
+  });
+  return { findings: located, lines: yaml?.lines ?? [] };
+}
+
+function listDiffs(request: AdmissionRequest, review: SubjectReview | undefined): ObjectResult["diffs"] {
+  const diffs = [];
+  if (review?.patch.length) diffs.push({ title: "Changes", hunks: diffYaml(request.object, review.object) });
+  const pods = review?.pods;
+  if (pods?.patch.length)
+    diffs.push({ title: "Changes to its Pods", hunks: diffYaml(pods.request.object, pods.object) });
+  return diffs;
+}
+
+/** Returns the warnings as kubectl prints them, without duplicates. */
+function formatWarnings(request: AdmissionRequest, calls: readonly WebhookCall[]): string[] {
+  const warnings = calls.flatMap(
+    ({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }).warnings ?? [],
+  );
+  return [...new Set(warnings)].map((warning) => `Warning: ${warning}`);
 }
 
 function toFindings({ outcome }: WebhookCall): Finding[] {
