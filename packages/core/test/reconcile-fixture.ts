@@ -35,7 +35,7 @@ function keep({ metadata }: DeepReadonly<KubernetesObject>) {
 }
 
 /** Starts the reconciler of a test plugin, with an in-memory cluster and a fake clock. */
-export async function reconciling(
+export async function startReconciler(
   hook: Partial<AnyReconcileHook> & Pick<AnyReconcileHook, "handle">,
   { connection = createFakeCluster({ namespace: "default", objects: [namespace("shop")] }), identity = "one" } = {},
 ) {
@@ -70,7 +70,7 @@ export async function reconciling(
 }
 
 /** Returns a `reconcile` handler for tests that records the name of each object that it gets. */
-export function noting() {
+export function createRecordingReconciler() {
   const seen: string[] = [];
   const handle: AnyReconcileHook["handle"] = ({ name, namespace: namespaceName, object }) => {
     const key = namespaceName === undefined ? name : `${namespaceName}/${name}`;

@@ -14,7 +14,7 @@ export const MINUTE = 60 * SECOND;
  * Runs a test with a reflector, which copies objects from a fake API server. Afterwards, closes the reflector and
  * checks that no timer is left.
  */
-export async function watchedSource(
+export async function withReflector(
   test: (parts: ReturnType<typeof start>) => Promise<void>,
   prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void = () => {},
   optional = false,

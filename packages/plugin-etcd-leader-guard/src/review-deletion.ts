@@ -64,6 +64,8 @@ const REPEAT_SECONDS = 5;
 /**
  * Decides whether the Pod of an etcd member can be deleted. The other healthy members must be a quorum. A leader must
  * first transfer its leadership.
+ *
+ * Unless it's a dry run, this also records the deletion in etcd and, with `leader: transfer`, moves the leadership.
  */
 export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   const { pod, pods, members, config, isDryRun } = deletion;

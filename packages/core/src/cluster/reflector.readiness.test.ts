@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { MINUTE, SECOND, watchedSource } from "../../test/reflector-fixture.ts";
+import { MINUTE, SECOND, withReflector } from "../../test/reflector-fixture.ts";
 import { expired, type ScriptedCluster, unreachable } from "../../test/scripted-cluster.ts";
 import { ClusterError } from "../errors.ts";
 
-type Parts = Parameters<Parameters<typeof watchedSource>[0]>[0];
+type Parts = Parameters<Parameters<typeof withReflector>[0]>[0];
 
 const failure = (status: number) => new ClusterError("the watch failed", { status, reason: "" });
 
@@ -23,7 +23,7 @@ describe("the readiness of a reflector for one namespace", () => {
   const selection = { namespace: "shop" };
 
   it("stays ready after its Role is deleted, but doesn't serve stale objects", () =>
-    watchedSource(
+    withReflector(
       async (parts) => {
         await parts.clock.advance(MINUTE);
         parts.cluster.listed = failure(403);
@@ -38,7 +38,7 @@ describe("the readiness of a reflector for one namespace", () => {
     ));
 
   it("is never ready if watching is forbidden from the start", () =>
-    watchedSource(
+    withReflector(
       async (parts) => void expect(await observe(parts, MINUTE)).to.deep.equal([false]),
       (cluster) => (cluster.opened = failure(403)),
       false,
@@ -51,7 +51,7 @@ describe("the readiness of a reflector whose lists succeed", () => {
     const resource = optional ? "an optional resource" : "a required resource";
 
     it(`is never ready while watching ${resource} is forbidden`, () =>
-      watchedSource(
+      withReflector(
         async (parts) => {
           expect(await observe(parts, MINUTE)).to.deep.equal([false]);
           parts.cluster.opened = "ok";
@@ -62,7 +62,7 @@ describe("the readiness of a reflector whose lists succeed", () => {
       ));
 
     it(`becomes unready after the permission to watch ${resource} is revoked`, () =>
-      watchedSource(
+      withReflector(
         async (parts) => {
           await parts.clock.advance(MINUTE);
           parts.cluster.opened = failure(403);
@@ -89,13 +89,13 @@ describe("the readiness of a reflector whose lists succeed", () => {
   };
   for (const [what, breakWatch] of Object.entries(brokenWatches)) {
     it(`becomes unready if every watch ${what}`, () =>
-      watchedSource(async (parts) => {
+      withReflector(async (parts) => {
         await observe(parts, 11 * SECOND, () => breakWatch(parts.cluster));
         expect(await observe(parts, MINUTE, () => breakWatch(parts.cluster))).to.deep.equal([false]);
       }));
 
     it(`stays ready if every watch of an optional resource ${what}`, () =>
-      watchedSource(
+      withReflector(
         async (parts) => {
           expect(await observe(parts, MINUTE, () => breakWatch(parts.cluster))).to.deep.equal([true]);
         },
@@ -111,7 +111,7 @@ describe("the readiness of a reflector whose lists succeed", () => {
   };
   for (const [what, interrupt] of Object.entries(interruptions)) {
     it(`stays ready and current if a healthy watch ${what}`, () =>
-      watchedSource(async (parts) => {
+      withReflector(async (parts) => {
         const expectCurrent = () => expect(parts.reflector.isCurrent()).to.equal(true);
         for (let round = 0; round < 3; round++) {
           expect(await observe(parts, MINUTE, expectCurrent)).to.deep.equal([true]);
@@ -121,7 +121,7 @@ describe("the readiness of a reflector whose lists succeed", () => {
   }
 
   it("stays ready while the API server restarts within 5 s", () =>
-    watchedSource(async (parts) => {
+    withReflector(async (parts) => {
       const { cluster, clock } = parts;
       await clock.advance(MINUTE);
       const { listed, revision } = cluster;
@@ -133,7 +133,7 @@ describe("the readiness of a reflector whose lists succeed", () => {
     }));
 
   it("is current but not ready between the first list and the start of the watch", () =>
-    watchedSource(
+    withReflector(
       async ({ reflector }) => {
         expect([reflector.isCurrent(), reflector.isReady()]).to.deep.equal([true, false]);
       },

@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import { SECOND, watchedSource } from "../../test/reflector-fixture.ts";
+import { SECOND, withReflector } from "../../test/reflector-fixture.ts";
 import { namespace, unreachable } from "../../test/scripted-cluster.ts";
 
 const OLDER = "the API server has an older state than the cache";
 
 describe("startReflector(options): Reflector, after a restore of etcd", () => {
   it("lists all objects again if the API server has a lower revision, and logs the reason", () =>
-    watchedSource(async ({ cluster, clock, names, log, reflector }) => {
+    withReflector(async ({ cluster, clock, names, log, reflector }) => {
       // As numbers, 1000000000000000000001 and 1000000000000000000002 are equal.
       const before = "1000000000000000000002";
       cluster.newest().send("ADDED", namespace("future", before));
@@ -26,7 +26,7 @@ describe("startReflector(options): Reflector, after a restore of etcd", () => {
     }));
 
   it("lists all objects again if an event has a lower version", () =>
-    watchedSource(async ({ cluster, clock, names }) => {
+    withReflector(async ({ cluster, clock, names }) => {
       cluster.listed = { items: [namespace("b", "8")], resourceVersion: "9" };
       cluster.newest().send("BOOKMARK", namespace("", "9"));
       await clock.advance(SECOND);
@@ -34,7 +34,7 @@ describe("startReflector(options): Reflector, after a restore of etcd", () => {
     }));
 
   it("lists all objects again after the API server was unreachable, even with a higher revision", () =>
-    watchedSource(async ({ cluster, clock, names }) => {
+    withReflector(async ({ cluster, clock, names }) => {
       cluster.listed = { items: [namespace("b", "8")], resourceVersion: "2000" };
       const { revision } = cluster;
       cluster.revision = unreachable();
@@ -46,7 +46,7 @@ describe("startReflector(options): Reflector, after a restore of etcd", () => {
     }));
 
   it("continues the watch without a list if the versions are not numbers", () =>
-    watchedSource(async ({ cluster, clock }) => {
+    withReflector(async ({ cluster, clock }) => {
       cluster.newest().send("BOOKMARK", namespace("", "b7"));
       await settled();
       cluster.revision = "a1";

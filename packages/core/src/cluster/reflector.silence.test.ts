@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import { watchedSource, MINUTE, SECOND } from "../../test/reflector-fixture.ts";
+import { withReflector, MINUTE, SECOND } from "../../test/reflector-fixture.ts";
 import { namespace, unreachable } from "../../test/scripted-cluster.ts";
 
 describe("startReflector(options): Reflector, without events", () => {
   it("continues its watch while only bookmarks arrive", () =>
-    watchedSource(async ({ cluster, clock, reflector }) => {
+    withReflector(async ({ cluster, clock, reflector }) => {
       for (let minute = 1; minute <= 5; minute++) {
         await clock.advance(MINUTE);
         expect(reflector.isCurrent()).to.equal(true);
@@ -17,7 +17,7 @@ describe("startReflector(options): Reflector, without events", () => {
     }));
 
   it("restarts a watch after 75 s without events, without a new list", () =>
-    watchedSource(async ({ cluster, clock, reflector, log }) => {
+    withReflector(async ({ cluster, clock, reflector, log }) => {
       for (let watch = 1; watch <= 8; watch++) {
         const silent = cluster.newest();
         await clock.advance(60 * SECOND);
@@ -32,7 +32,7 @@ describe("startReflector(options): Reflector, without events", () => {
     }));
 
   it("is stale if the API server does not respond to the new watch", () =>
-    watchedSource(async ({ cluster, clock, reflector }) => {
+    withReflector(async ({ cluster, clock, reflector }) => {
       cluster.opened = "hang";
       await clock.advance(84 * SECOND);
       expect(reflector.isStale()).to.equal(false);
@@ -41,7 +41,7 @@ describe("startReflector(options): Reflector, without events", () => {
     }));
 
   it("is not current after 2 s without a connection, and stale after 10 s", () =>
-    watchedSource(async ({ cluster, clock, reflector, log }) => {
+    withReflector(async ({ cluster, clock, reflector, log }) => {
       cluster.opened = unreachable();
       cluster.newest().fail(unreachable());
       await clock.advance(SECOND);
@@ -63,7 +63,7 @@ describe("startReflector(options): Reflector, without events", () => {
     }));
 
   it("reconnects within a second after a long connection, even after many interruptions", () =>
-    watchedSource(async ({ cluster, clock, reflector }) => {
+    withReflector(async ({ cluster, clock, reflector }) => {
       for (let restart = 0; restart < 10; restart++) {
         cluster.opened = unreachable();
         cluster.newest().fail(unreachable());

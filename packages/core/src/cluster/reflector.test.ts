@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import { watchedSource, MINUTE, SECOND } from "../../test/reflector-fixture.ts";
+import { withReflector, MINUTE, SECOND } from "../../test/reflector-fixture.ts";
 import { expired, namespace, createScriptedCluster, unreachable } from "../../test/scripted-cluster.ts";
 import type { ObjectList } from "./connection.ts";
 import { ClusterError } from "../errors.ts";
 
 describe("startReflector(options): Reflector", () => {
   it("lists objects, and then watches them", () =>
-    watchedSource(async ({ cluster, reflector, names, store }) => {
+    withReflector(async ({ cluster, reflector, names, store }) => {
       expect(reflector.isSynced()).to.equal(true);
       expect(reflector.isStale()).to.equal(false);
       const watch = cluster.newest();
@@ -24,7 +24,7 @@ describe("startReflector(options): Reflector", () => {
     }));
 
   it("retries the first list with growing delays, and logs one warning", () =>
-    watchedSource(
+    withReflector(
       async ({ cluster, clock, reflector, log }) => {
         await clock.advance(3 * MINUTE);
         expect(reflector.isSynced()).to.equal(false);
@@ -44,7 +44,7 @@ describe("startReflector(options): Reflector", () => {
   const notFound = new ClusterError("no such resource", { status: 404, reason: "NotFound" });
 
   it("is empty and current while an optional resource is removed, and lists it again after 5 s", () =>
-    watchedSource(
+    withReflector(
       async ({ cluster, clock, reflector, names, log }) => {
         cluster.listed = cluster.revision = notFound;
         await clock.advance(MINUTE);
@@ -68,7 +68,7 @@ describe("startReflector(options): Reflector", () => {
     [true, ["namespaces"]],
   ] as const) {
     it(`is stale after a 404 if the resource is ${optional ? "listed in discovery" : "not optional"}`, () =>
-      watchedSource(
+      withReflector(
         async ({ clock, reflector }) => {
           await clock.advance(MINUTE);
           expect([reflector.isSynced(), reflector.isStale()]).to.deep.equal([false, true]);
@@ -80,7 +80,7 @@ describe("startReflector(options): Reflector", () => {
 
   it("is not current if the list took 5 s", () => {
     const listed = Promise.withResolvers<ObjectList>();
-    return watchedSource(
+    return withReflector(
       async ({ clock, cluster, reflector }) => {
         await clock.advance(5 * SECOND);
         listed.resolve({ items: [namespace("a", "7")], resourceVersion: "10" });
@@ -97,7 +97,7 @@ describe("startReflector(options): Reflector", () => {
   });
 
   it("resumes the watch from the last event after a connection reset", () =>
-    watchedSource(async ({ cluster, clock, reflector, names }) => {
+    withReflector(async ({ cluster, clock, reflector, names }) => {
       cluster.newest().send("ADDED", namespace("b", "11"));
       await settled();
       cluster.newest().fail(unreachable());
@@ -122,7 +122,7 @@ describe("startReflector(options): Reflector", () => {
       cluster.newest().send("ADDED", { apiVersion: "v1", kind: "Namespace", metadata: {} }),
   })) {
     it(`lists all objects again after ${what}`, () =>
-      watchedSource(async ({ cluster, clock, names }) => {
+      withReflector(async ({ cluster, clock, names }) => {
         cluster.listed = { items: [namespace("z", "20")], resourceVersion: "21" };
         fail(cluster);
         await clock.advance(SECOND);
@@ -134,7 +134,7 @@ describe("startReflector(options): Reflector", () => {
   }
 
   it("lists immediately if the API server no longer has the revision, and then retries with delays", () =>
-    watchedSource(async ({ cluster, clock }) => {
+    withReflector(async ({ cluster, clock }) => {
       cluster.opened = unreachable();
       cluster.newest().fail(unreachable());
       await clock.advance(40 * SECOND);
@@ -150,7 +150,7 @@ describe("startReflector(options): Reflector", () => {
     }));
 
   it("aborts a watch without a response after 15 s", () =>
-    watchedSource(
+    withReflector(
       async ({ cluster, clock }) => {
         await clock.advance(16 * SECOND);
         expect(cluster.watches[0]?.options.signal.aborted).to.equal(true);
@@ -162,7 +162,7 @@ describe("startReflector(options): Reflector", () => {
     ));
 
   it("waits before it restarts watches that end immediately", () =>
-    watchedSource(async ({ cluster, clock }) => {
+    withReflector(async ({ cluster, clock }) => {
       const before = cluster.watches.length;
       for (let second = 0; second < 120; second++) {
         cluster.newest().end();
@@ -172,7 +172,7 @@ describe("startReflector(options): Reflector", () => {
     }));
 
   it("becomes stale if each watch opens and then fails, and current if one stays open", () =>
-    watchedSource(async ({ cluster, clock, reflector }) => {
+    withReflector(async ({ cluster, clock, reflector }) => {
       for (let step = 0; step < 300; step++) {
         cluster.newest().fail(new ClusterError("etcd is down", { status: 500, reason: "InternalError" }));
         await clock.advance(100);
@@ -183,7 +183,7 @@ describe("startReflector(options): Reflector", () => {
     }));
 
   it("waits as long as Retry-After says", () =>
-    watchedSource(
+    withReflector(
       async ({ cluster, clock }) => {
         await clock.advance(29 * SECOND);
         expect(cluster.lists).to.equal(1);
@@ -198,7 +198,7 @@ describe("startReflector(options): Reflector", () => {
 
   it("starts no watch if the first list arrives after close()", () => {
     const list = Promise.withResolvers<ObjectList>();
-    return watchedSource(
+    return withReflector(
       async ({ reflector, cluster }) => {
         const closing = reflector.close();
         list.resolve({ items: [], resourceVersion: "10" });

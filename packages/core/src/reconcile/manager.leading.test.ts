@@ -2,14 +2,21 @@ import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import { asTest, configMap, namespace, noting, reconciling, SECOND } from "../../test/reconcile-fixture.ts";
+import {
+  asTest,
+  configMap,
+  namespace,
+  createRecordingReconciler,
+  startReconciler,
+  SECOND,
+} from "../../test/reconcile-fixture.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ReconcileContext } from "../plugin/reconcile-types.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 
 describe("startControllers(plugins, backend, options): the leader", () => {
   for (const [how, end] of Object.entries({
-    "the Lease is lost": async ({ connection, clock }: Awaited<ReturnType<typeof reconciling>>) => {
+    "the Lease is lost": async ({ connection, clock }: Awaited<ReturnType<typeof startReconciler>>) => {
       const lease = await connection.get("coordination.k8s.io/v1/leases", "gatewright-quota", {
         namespace: "default",
       });
@@ -17,7 +24,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
       await connection.update("coordination.k8s.io/v1/leases", { ...lease, spec } as KubernetesObject, asTest);
       await clock.advance(3 * SECOND);
     },
-    "the server is closed": async ({ reconcilers }: Awaited<ReturnType<typeof reconciling>>) => {
+    "the server is closed": async ({ reconcilers }: Awaited<ReturnType<typeof startReconciler>>) => {
       void reconcilers.close();
       await settled();
     },
@@ -25,7 +32,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
     it(`aborts running handlers if ${how}, and rejects their calls`, async () => {
       const over: string[] = [];
       let calls = 0;
-      const parts = await reconciling({
+      const parts = await startReconciler({
         async handle({ name }, { signal, cluster }: ReconcileContext<unknown, unknown, Record<string, unknown>>) {
           calls++;
           await new Promise((resolve) => signal.addEventListener("abort", resolve));
@@ -54,7 +61,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
 
   it("rejects a call to the cluster after the handler has ended", async () => {
     let late: ReconcileContext<unknown, unknown, Record<string, unknown>>["cluster"] | undefined;
-    const { close } = await reconciling({
+    const { close } = await startReconciler({
       handle(_request, { cluster }) {
         late = cluster;
       },
@@ -66,10 +73,10 @@ describe("startControllers(plugins, backend, options): the leader", () => {
   });
 
   it("reconciles objects only on the server with the Lease, and all of them on the next leader", async () => {
-    const [firstLog, secondLog] = [noting(), noting()];
-    const first = await reconciling({ handle: firstLog.handle });
+    const [firstLog, secondLog] = [createRecordingReconciler(), createRecordingReconciler()];
+    const first = await startReconciler({ handle: firstLog.handle });
     const { connection } = first;
-    const second = await reconciling({ handle: secondLog.handle }, { connection, identity: "two" });
+    const second = await startReconciler({ handle: secondLog.handle }, { connection, identity: "two" });
     await connection.create("v1/namespaces", namespace("ice"), asTest);
     await settled();
     expect(firstLog.since()).to.have.members(["default", "shop", "ice"]);
@@ -82,7 +89,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
   });
 
   it("requests the Lease only after the caches are filled", async () => {
-    const { handle, seen } = noting();
+    const { handle, seen } = createRecordingReconciler();
     const cluster = createFakeCluster({ namespace: "default" });
     const listed = Promise.withResolvers<void>();
     const connection: ClusterConnection = {
@@ -92,7 +99,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
         return cluster.list(resource, options);
       },
     };
-    const { metric, close } = await reconciling({ handle }, { connection });
+    const { metric, close } = await startReconciler({ handle }, { connection });
     expect(await metric("leader")).to.deep.equal([0]);
     listed.resolve();
     await settled();

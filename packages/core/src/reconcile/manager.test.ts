@@ -2,12 +2,19 @@ import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import { asTest, configMap, namespace, noting, reconciling, SECOND } from "../../test/reconcile-fixture.ts";
+import {
+  asTest,
+  configMap,
+  namespace,
+  createRecordingReconciler,
+  startReconciler,
+  SECOND,
+} from "../../test/reconcile-fixture.ts";
 
 describe("startControllers(plugins, backend, options): ControllerManager", () => {
   it("reconciles all objects at startup, and then each changed object", async () => {
-    const { handle, since } = noting();
-    const { connection, close } = await reconciling({ handle });
+    const { handle, since } = createRecordingReconciler();
+    const { connection, close } = await startReconciler({ handle });
     expect(since()).to.have.members(["default", "shop"]);
     await connection.create("v1/namespaces", namespace("ice"), asTest);
     await settled();
@@ -21,7 +28,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
 
   it("passes the frozen object of the cache and the context to the handler", async () => {
     const given: unknown[] = [];
-    const { connection, close } = await reconciling({
+    const { connection, close } = await startReconciler({
       async handle(request, context) {
         if (request.name !== "shop") return;
         given.push(request.object === (await context.cluster.get("v1/namespaces", "shop")));
@@ -36,7 +43,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
   });
 
   it("reconciles the objects that `watches` returns for the old and the new state of an object", async () => {
-    const { handle, since } = noting();
+    const { handle, since } = createRecordingReconciler();
     const watches = {
       "v1/configmaps": ({ name, object }: { name: string; object: unknown }) => {
         const { team } = object as { team?: string };
@@ -45,7 +52,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
     };
     const objects = [namespace("shop"), configMap("shop", "a", "gone")];
     const connection = createFakeCluster({ namespace: "default", objects });
-    const { close } = await reconciling({ handle, watches }, { connection });
+    const { close } = await startReconciler({ handle, watches }, { connection });
     expect(since()).to.have.members(["default", "shop", "gone is gone"]);
     await connection.create("v1/configmaps", configMap("shop", "broken"), asTest);
     await connection.update("v1/configmaps", configMap("shop", "a", "shop"), asTest);
@@ -58,9 +65,9 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
   });
 
   it("reconciles an object one last time when `reads` starts to ignore it", async () => {
-    const { handle, since } = noting();
+    const { handle, since } = createRecordingReconciler();
     const connection = createFakeCluster({ namespace: "default", objects: [namespace("shop", { ignored: "" })] });
-    const { close } = await reconciling({ handle }, { connection });
+    const { close } = await startReconciler({ handle }, { connection });
     for (const ignored of ["1", "2"]) {
       await connection.update("v1/namespaces", namespace("default", { ignored }), asTest);
       await settled();
@@ -70,9 +77,9 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
   });
 
   it("logs an error, and does not report a deletion, if `reads` throws for an object", async () => {
-    const { handle, since } = noting();
+    const { handle, since } = createRecordingReconciler();
     const connection = createFakeCluster({ namespace: "default", objects: [namespace("shop", { broken: "" })] });
-    const { log, close } = await reconciling({ handle }, { connection });
+    const { log, close } = await startReconciler({ handle }, { connection });
     expect(since()).to.deep.equal(["default"]);
     const [line] = log.lines.filter(({ level }) => level === "warn");
     expect(String(line?.["err"])).to.include("failed for the object shop: Error: a bug");
@@ -80,13 +87,13 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
   });
 
   it("logs one error if a function in `watches` throws, and continues", async () => {
-    const { handle, since } = noting();
+    const { handle, since } = createRecordingReconciler();
     const watches = {
       "v1/configmaps": () => {
         throw new Error("no labels");
       },
     };
-    const { connection, log, close } = await reconciling({ handle, watches });
+    const { connection, log, close } = await startReconciler({ handle, watches });
     since();
     for (const name of ["a", "b"]) {
       await connection.create("v1/configmaps", configMap("shop", name), asTest);
@@ -104,7 +111,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
   it("retries errors with growing delays, and reconciles again after requeueAfterSeconds", async () => {
     let failing = true;
     const calls: string[] = [];
-    const { connection, clock, log, metric, close } = await reconciling({
+    const { connection, clock, log, metric, close } = await startReconciler({
       handle({ name }) {
         calls.push(name);
         if (name === "default") return { requeueAfterSeconds: 600 };
@@ -139,7 +146,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
 
   it("reports metrics for running, waiting and finished calls", async () => {
     const release = Promise.withResolvers<void>();
-    const { clock, metric, close } = await reconciling({ handle: () => release.promise });
+    const { clock, metric, close } = await startReconciler({ handle: () => release.promise });
     expect(await metric("leader")).to.deep.equal([1]);
     expect(await metric("active")).to.deep.equal([1]);
     expect(await metric("queue_depth")).to.deep.equal([1]);

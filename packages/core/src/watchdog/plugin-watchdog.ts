@@ -48,19 +48,12 @@ export class PluginWatchdog implements Watchdog {
       throw new GatewrightError("GW_PLUGIN_TIMEOUT", `rejected by the circuit breaker: ${reason}`);
     }
     const terminationsAtStart = terminations;
-    const timedOut = (): void => {
-      if (terminationsAtStart === terminations) {
-        this.#consecutiveTimeouts++;
-        return;
-      }
-      // A termination happened during this call. Blame it unless the plugin has recovered since, or was already timing
-      // out for another reason, which a restart wouldn't fix.
-      const hasRecovered = this.#terminationsAtLastSettle >= terminations;
-      if (!hasRecovered && this.#consecutiveTimeouts === 0) this.#wasInterrupted = true;
-    };
     return {
       sender,
-      timedOut,
+      timedOut: () => {
+        if (terminationsAtStart === terminations) this.#consecutiveTimeouts++;
+        else this.#recordInterruption();
+      },
       settled: () => {
         settledCalls++;
         // Don't count a call from before the termination as recovery. It may have got past a lock that is now stuck.
@@ -71,7 +64,7 @@ export class PluginWatchdog implements Watchdog {
       },
       terminated: (error, message) => {
         terminations++;
-        timedOut();
+        this.#recordInterruption();
         this.#openUntil.set(toKey(sender), performance.now() + BREAKER_MS);
         onTerminated(error);
         // Log after the sample, because the logger is application code, and may be what was interrupted.
@@ -84,6 +77,15 @@ export class PluginWatchdog implements Watchdog {
 
   isDeadlocked(): boolean {
     return this.#wasInterrupted && this.#consecutiveTimeouts >= DEADLOCK_TIMEOUTS;
+  }
+
+  /**
+   * Blames a termination for a call that never finished, unless the plugin has recovered since, or was already timing
+   * out for another reason, which a restart wouldn't fix.
+   */
+  #recordInterruption(): void {
+    const hasRecovered = this.#terminationsAtLastSettle >= terminations;
+    if (!hasRecovered && this.#consecutiveTimeouts === 0) this.#wasInterrupted = true;
   }
 
   #isOpen(sender: Sender): boolean {

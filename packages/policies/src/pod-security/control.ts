@@ -44,20 +44,24 @@ export function allowOnly(field: string, value: string | undefined, allowed: rea
 /**
  * Returns a violation for each container that neither has a field in its `securityContext`, nor inherits it from the
  * Pod.
+ *
+ * @param key - the field that must be set
+ * @param reportedPath - the path that the violation names, such as `seccompProfile.type`
+ * @param requirement - the allowed values, as text for the message
  */
 export function requireInContext(
   pod: Pod,
   key: "runAsNonRoot" | "seccompProfile",
-  field: string,
-  values: string,
+  reportedPath: string,
+  requirement: string,
 ): Violation[] {
   const [podLevel, ...containers] = listSecurityContexts(pod);
   if (podLevel?.context[key] !== undefined) return [];
   return containers
     .filter(({ context }) => context[key] === undefined)
     .map(({ path }) => ({
-      field: `${path}.${field}`,
-      message: `requires ${values}, here or in the Pod's securityContext`,
+      field: `${path}.${reportedPath}`,
+      message: `requires ${requirement}, here or in the Pod's securityContext`,
     }));
 }
 

@@ -23,10 +23,10 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"], "v1/pods/resize": ["UPDATE"] },
     handle({ object, oldObject }, { config: { maxLimitRequestRatio }, deny }) {
       // On a resize, tolerate the violations that the Pod already had.
-      const exceeded = oldObject === null ? [] : listExceeded(oldObject, maxLimitRequestRatio);
-      const old = new Set(exceeded.map(({ field }) => field));
+      const oldViolations = oldObject === null ? [] : listExceeded(oldObject, maxLimitRequestRatio);
+      const toleratedFields = new Set(oldViolations.map(({ field }) => field));
       for (const { field, message } of listExceeded(object, maxLimitRequestRatio)) {
-        if (!old.has(field)) deny(message, { field });
+        if (!toleratedFields.has(field)) deny(message, { field });
       }
     },
   },

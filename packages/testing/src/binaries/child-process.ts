@@ -23,9 +23,9 @@ export interface Child {
   name: string;
   pid: number;
   /** Returns how the process exited, such as `exit code 1` or `SIGKILL`, or undefined while it's running. */
-  ending(): string | undefined;
+  exitStatus(): string | undefined;
   /** Calls `report` if the process exits without `stop` having been called. */
-  onUnexpectedEnd(report: (ending: string) => void): void;
+  onUnexpectedEnd(report: (exitStatus: string) => void): void;
   /** Sends `signal` (SIGTERM by default), then SIGKILL after `graceMs`. Resolves once the process has exited. */
   stop(graceMs: number, signal?: NodeJS.Signals): Promise<void>;
   /** Sends a non-terminating signal, such as SIGSTOP. */
@@ -45,9 +45,9 @@ export async function untilReady(
   timeoutMs: number,
 ): Promise<void> {
   // Time out each probe, because another process on the port could accept the request and never respond.
-  const isReadyOrExited = () => child.ending() !== undefined || ready(AbortSignal.timeout(2_000));
+  const isReadyOrExited = () => child.exitStatus() !== undefined || ready(AbortSignal.timeout(2_000));
   const failure = await waitUntil(isReadyOrExited, { what: `${child.name} to be ready`, timeoutMs }).then(
-    () => child.ending() && `${child.name} exited (${child.ending()}) before it was ready`,
+    () => child.exitStatus() && `${child.name} exited (${child.exitStatus()}) before it was ready`,
     (error: Error) => error.message,
   );
   if (failure) throw new Error(`${failure}. The last lines of its log:\n${await child.lastLines()}`);
@@ -57,7 +57,7 @@ export async function untilReady(
 export async function startChild(options: ChildOptions): Promise<Child> {
   const { name, file, args, env, cwd, logFile, guard } = options;
   const log = openSync(logFile, "a", 0o600);
-  let ending: string | undefined;
+  let exitStatus: string | undefined;
   let stopped = false;
   const child = spawn(file, args, {
     env,
@@ -68,7 +68,7 @@ export async function startChild(options: ChildOptions): Promise<Child> {
   closeSync(log);
   const exited = new Promise<void>((resolve) => {
     child.once("exit", (code, signal) => {
-      ending = signal ?? `exit code ${code}`;
+      exitStatus = signal ?? `exit code ${code}`;
       if (child.pid) guard.forget(child.pid);
       resolve();
     });
@@ -79,15 +79,15 @@ export async function startChild(options: ChildOptions): Promise<Child> {
   return {
     name,
     pid: child.pid as number,
-    ending: () => ending,
+    exitStatus: () => exitStatus,
     onUnexpectedEnd(report) {
       void exited.then(() => {
-        if (!stopped) report(ending as string);
+        if (!stopped) report(exitStatus as string);
       });
     },
     async stop(graceMs, signal = "SIGTERM") {
       stopped = true;
-      if (ending !== undefined) return;
+      if (exitStatus !== undefined) return;
       child.kill(signal);
       const timer = setTimeout(() => child.kill("SIGKILL"), graceMs);
       await exited;

@@ -48,7 +48,7 @@ async function startOnPort(context: ComponentContext, settings: ApiServerSetting
   let child: Child | undefined;
 
   const start = async () => {
-    if (child && child.ending() === undefined) return;
+    if (child && child.exitStatus() === undefined) return;
     const args = [...getDefaultFlags(dir, port, settings), ...settings.args];
     const started = await startComponent(context, "kube-apiserver", binaries.kubeApiserver, args);
     child = started;
@@ -64,7 +64,7 @@ async function startOnPort(context: ComponentContext, settings: ApiServerSetting
     ca,
     client,
     start,
-    pid: () => (child?.ending() === undefined ? child?.pid : undefined),
+    pid: () => (child?.exitStatus() === undefined ? child?.pid : undefined),
     async stop() {
       client.close();
       await child?.stop(graceMs);

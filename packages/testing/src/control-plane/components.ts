@@ -50,8 +50,8 @@ export async function untilComponentReady(
     await child.stop(graceMs);
     throw error;
   }
-  child.onUnexpectedEnd((ending) => {
-    log(`${child.name} (${child.pid}) of the control plane in ${dir} exited unexpectedly: ${ending}`);
+  child.onUnexpectedEnd((exitStatus) => {
+    log(`${child.name} (${child.pid}) of the control plane in ${dir} exited unexpectedly: ${exitStatus}`);
   });
 }
 

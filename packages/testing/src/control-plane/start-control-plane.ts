@@ -56,7 +56,7 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
   };
 
   try {
-    const users = await prepareFolder(dir, options);
+    const users = await createFoldersAndCredentials(dir, options);
     etcd = await startPlaneEtcd({ ...context, ...(etcdFolder && { etcdFolder }) });
     const server = await startApiServer(context, {
       etcdSocket: etcd.socket,
@@ -128,7 +128,7 @@ function getControllerManager(binaries: ControlPlaneBinaries, desired?: boolean)
   return desired === false ? undefined : binaries.kubeControllerManager;
 }
 
-async function prepareFolder(dir: string, options: ControlPlaneOptions): Promise<Users> {
+async function createFoldersAndCredentials(dir: string, options: ControlPlaneOptions): Promise<Users> {
   for (const name of ["logs", "home"]) await mkdir(join(dir, name));
   const { privateKey, publicKey } = generateKeyPairSync("rsa", {
     modulusLength: 2048,
@@ -161,7 +161,7 @@ async function untilDefaultNamespace({ client }: ApiServer, timeoutMs: number): 
 function getPids(children: (Child | undefined)[], apiServer: ApiServer): Record<string, number> {
   const pids: Record<string, number> = {};
   for (const child of children) {
-    if (child && child.ending() === undefined) pids[child.name] = child.pid;
+    if (child && child.exitStatus() === undefined) pids[child.name] = child.pid;
   }
   const pid = apiServer.pid();
   if (pid !== undefined) pids["kube-apiserver"] = pid;

@@ -38,7 +38,7 @@ export class MemberProcess {
   }
 
   get running(): boolean {
-    return this.#child !== undefined && this.#child.ending() === undefined;
+    return this.#child !== undefined && this.#child.exitStatus() === undefined;
   }
 
   get frozen(): boolean {
@@ -95,8 +95,8 @@ export class MemberProcess {
     const { name, etcd: file, dir, env, guard, args } = this.#settings;
     const logFile = join(dir, "logs", `${name}.log`);
     const child = await startChild({ name, file, args: await args(), env, logFile, guard });
-    child.onUnexpectedEnd((ending) =>
-      console.error(`${name} (${child.pid}) of the etcd cluster in ${dir} ended by itself: ${ending}`),
+    child.onUnexpectedEnd((exitStatus) =>
+      console.error(`${name} (${child.pid}) of the etcd cluster in ${dir} ended by itself: ${exitStatus}`),
     );
     this.#frozen = false;
     this.#child = child;

@@ -118,8 +118,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
 
 /** Returns the operations that bring nodes, system pods and webhook servers back after an outage. */
 function recoveryScenarios(webhooks: readonly Webhook[], objects: Inventory): Scenario[] {
-  const services = webhooks.flatMap(({ client }) => client.service?.namespace ?? []);
-  const serverNamespaces = [...new Set(services)].sort();
+  const serverNamespaces = [...new Set(webhooks.flatMap(({ client }) => client.service?.namespace ?? []))].sort();
   const inNamespaces = (namespaces: readonly string[]) =>
     objects.workloads.filter(({ namespace }) => namespaces.includes(namespace));
   const cniNamespaces = CNI_NAMESPACES.filter(
