@@ -256,7 +256,7 @@ describe("the site", () => {
 
     it("finds the page of each alert first", async () => {
       const source = read("tools/cli/src/manifests/objects/prometheus-rule.ts");
-      const alerts = findAll(source, /alert\(\s*"(\w+)"/g).map((name) => `Gatewright${name}`);
+      const alerts = findAll(source, /alert: "(\w+)"/g);
       expect(alerts).to.include("GatewrightUnreachable");
       for (const alert of alerts) await expectFirstResult(alert, `alerts/${alert}.html`);
     });
