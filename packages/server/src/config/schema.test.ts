@@ -100,7 +100,8 @@ describe("gatewright.schema.json", () => {
 
   it("has the keys and defaults that docs/configuration.md lists", async () => {
     const page = await readFile(new URL("../../../../docs/configuration.md", import.meta.url), "utf8");
-    const rows = [...page.matchAll(/^\| `(\S+)` \|([^|]*)/gm)];
+    const options = page.slice(page.indexOf("## Configuring in TypeScript"));
+    const rows = [...options.matchAll(/^\| `(\S+)` \|([^|]*)/gm)];
     expect(rows).not.to.have.length(0);
     for (const [, key = "", shown] of rows) {
       const found = properties.find(({ pointer }) => pointer.endsWith(`/${key.replaceAll(".", "/")}`));
