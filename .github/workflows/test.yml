@@ -37,5 +37,6 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
+      # Also verifies the lockfile against pnpm's supply-chain policies, which `npm test` skips to start sooner.
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npx -y -p node@${{ matrix.node }} node scripts/test.ts unit
