@@ -51,7 +51,7 @@ const groups = {
       .filter((name) => name.startsWith("check:"))
       .map(toScriptJob);
   },
-  unit: () => toFolderJobs(testFiles.filter(isUnitTest)),
+  unit: () => toUnitJobs(testFiles.filter(isUnitTest)),
   "node-versions": () => Object.values(nodeVersions).flatMap(toUnitJobsOnNode),
   readme: () => [
     toMochaJob(COMMANDS_TEST, [COMMANDS_TEST], { skip: lacksControlPlane() }),
@@ -76,21 +76,32 @@ function toMochaJob(name: string, files: readonly string[], { skip }: { skip: bo
   return { name, command: process.execPath, args: [...args, ...files] };
 }
 
+/** Returns a folder such as `packages/core/src` or `test/e2e/src/readme`, also for a file in a subfolder. */
+const getFolder = (file: string) =>
+  dirname(file)
+    .split(sep)
+    .slice(0, file.startsWith("test/") ? 4 : 3)
+    .join("/");
+
 /** Creates one job per folder, so that its files can share a control plane. */
 function toFolderJobs(files: readonly string[], { skip = false } = {}): Job[] {
-  // Such as `packages/core/src` or `test/e2e/src/readme`, including their subfolders.
-  const folderOf = (file: string) =>
-    dirname(file)
-      .split(sep)
-      .slice(0, file.startsWith("test/") ? 4 : 3)
-      .join("/");
   return (
-    Object.entries(Object.groupBy(files, folderOf))
+    Object.entries(Object.groupBy(files, getFolder))
       // Start the slowest jobs first: the install tests, and then the largest folders.
       .toSorted(([, a = []], [, b = []]) => b.length - a.length)
       .toSorted(([a], [b]) => Number(b === INSTALL_TESTS) - Number(a === INSTALL_TESTS))
       .map(([name, folderFiles = []]) => toMochaJob(name, folderFiles, { skip }))
   );
+}
+
+/** Like `toFolderJobs`, but small folders share one job, because loading the packages takes longer than their tests. */
+function toUnitJobs(files: readonly string[]): Job[] {
+  const folders = Object.groupBy(files, getFolder);
+  const isInSmallFolder = (file: string) => (folders[getFolder(file)]?.length ?? 0) < 5;
+  return [
+    toMochaJob("small folders", files.filter(isInSmallFolder), { skip: false }),
+    ...toFolderJobs(files.filter((file) => !isInSmallFolder(file))),
+  ];
 }
 
 /** Creates the jobs for the unit tests on another Node.js, except for those of `scripts`, which users never run on it. */
@@ -99,7 +110,7 @@ function toUnitJobsOnNode(version: string): Job[] {
   // Child processes that are started as `node`, or through a shebang, must get this version too.
   const env = { PATH: [dirname(command), process.env["PATH"]].join(delimiter) };
   const files = testFiles.filter((file) => isUnitTest(file) && !file.startsWith("scripts/"));
-  return toFolderJobs(files).map((job) => ({ ...job, command, env, prefix: `[Node ${version}] ` }));
+  return toUnitJobs(files).map((job) => ({ ...job, command, env, prefix: `[Node ${version}] ` }));
 }
 
 /** Runs a job, records its test results, and prints its output if it fails. Returns whether it succeeded. */
