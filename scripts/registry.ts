@@ -57,7 +57,7 @@ export async function startRegistry(): Promise<Registry> {
     close() {
       server.close();
       server.closeAllConnections();
-      rmSync(storage, { recursive: true });
+      rmSync(storage, { recursive: true, force: true });
     },
   };
   await Promise.all(tarballs.map(registry.publish));
@@ -66,6 +66,6 @@ export async function startRegistry(): Promise<Registry> {
 
 if (import.meta.main) {
   const { url, close } = await startRegistry();
-  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, close);
+  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, close);
   console.log(`Use the registry in another terminal:\n\n  export npm_config_registry=${url}\n`);
 }

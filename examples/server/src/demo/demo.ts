@@ -66,7 +66,8 @@ async function startWithTour({ port }: Arguments): Promise<Demo> {
       if (server === undefined) process.exit();
       // Exit explicitly, because the loops that poll the etcd Pods keep the event loop alive.
       for (const signal of ["SIGINT", "SIGTERM"]) {
-        process.once(signal, () => void server.close().then(() => process.exit()));
+        // Keep listening, because npm can deliver one Ctrl-C twice.
+        process.on(signal, () => void server.close().then(() => process.exit()));
       }
       try {
         await registerServer(plane, server);

@@ -1,6 +1,20 @@
-import { once } from "node:events";
+const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
-/** Resolves on the next Ctrl-C or SIGTERM. */
-export async function waitForShutdownSignal(): Promise<void> {
-  await Promise.race([once(process, "SIGINT"), once(process, "SIGTERM")]);
+/**
+ * One Ctrl-C can arrive twice: the terminal sends it to the whole process group, and `npm run` and `npx` also forward
+ * it. `timeout` sends its signal twice as well.
+ */
+const DUPLICATE_SIGNAL_MS = 500;
+
+/** Resolves on the next Ctrl-C or SIGTERM. Another signal kills the process, unless it's an immediate duplicate. */
+export function waitForShutdownSignal(): Promise<void> {
+  return new Promise((resolve) => {
+    const onSignal = (): void => {
+      resolve();
+      setTimeout(() => {
+        for (const signal of SIGNALS) process.off(signal, onSignal);
+      }, DUPLICATE_SIGNAL_MS).unref();
+    };
+    for (const signal of SIGNALS) process.on(signal, onSignal);
+  });
 }
