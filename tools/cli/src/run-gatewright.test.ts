@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createTestTerminal } from "../test/test-terminal.ts";
@@ -39,7 +40,8 @@ describe("gatewright", () => {
   });
 
   it("prints the version of the package with --version", async () => {
-    expect(await run("--version")).to.deep.equal({ code: 0, out: "0.1.0\n", err: "" });
+    const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+    expect(await run("--version")).to.deep.equal({ code: 0, out: `${version}\n`, err: "" });
   });
 
   it("exits with 2 and a hint for a mistyped command, a wrong or misplaced option, or an extra argument", async () => {
