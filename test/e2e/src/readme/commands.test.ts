@@ -50,6 +50,13 @@ describe("the commands of README.md", () => {
     );
     return { code, output: toOneLine(stdout + stderr) };
   }
+
+  /** Runs a block that creates a project. Once released, it uses `npm create`, which wouldn't run this clone's code. */
+  function createProject(block: string) {
+    const commands = block.replace(/^npm create \S+ (\S+)(?: --)?/, "cd .. && npm --prefix clone run create -- $1");
+    return sh(commands, join(root, "clone"));
+  }
+
   const until = (condition: () => Promise<boolean> | boolean, what: string) =>
     waitUntil(condition, { what, timeoutMs: 300_000 });
 
@@ -82,7 +89,7 @@ describe("the commands of README.md", () => {
     const create = scripts.create.replace("npm run -s setup && node ", `"${process.execPath}" "${resolve(".")}"/`);
     mkdirSync(join(root, "clone"));
     writeFileSync(join(root, "clone/package.json"), JSON.stringify({ scripts: { create } }));
-    const { code, output } = await sh(getBlock("npm run create -- ../my-webhook"), join(root, "clone"));
+    const { code, output } = await createProject(getBlock("my-webhook\ncd "));
     expect(code, output).to.equal(0);
     // Other programs can use the default ports.
     dev = await start(`${getCommand("npm run dev")} -- --port 0`, "Inspector: ");
@@ -225,7 +232,7 @@ describe("the commands of README.md", () => {
     const npm = `#!/bin/sh\nmv '${project}/node_modules' . && PATH='${PATH}' exec npm "$@"`;
     mkdirSync(join(root, "clone/node_modules/.bin"), { recursive: true });
     writeFileSync(join(root, "clone/node_modules/.bin/npm"), npm, { mode: 0o755 });
-    const { code, output } = await sh(getBlock("--template package"), join(root, "clone"));
+    const { code, output } = await createProject(getBlock("--template package"));
     expect(code, output).to.equal(0);
     expect(globSync("gatewright-plugin-labels/*.tgz", { cwd: root })).to.have.length(1);
   });
