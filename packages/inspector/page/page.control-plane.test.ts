@@ -125,7 +125,8 @@ describe("the inspector page", () => {
     await tabTo("listbox");
     await keyboard.press("ArrowDown");
     await keyboard.press("Enter");
-    await page.getByRole("heading", { name: "CREATE pods default/web" }).waitFor();
+    // The details get the focus only in the next frame, which would otherwise take it from the tabs.
+    await page.locator(":focus").getByRole("heading", { name: "CREATE pods default/web" }).waitFor();
     expect(await page.locator(".marked").textContent()).to.equal("  hostNetwork: true");
 
     await tabTo("tab");
