@@ -14,7 +14,7 @@ interface SharedPlane {
 
 /** Matches the keys of objects that the control plane itself creates or changes at any time. */
 const VOLATILE_KEYS =
-  /^\/registry\/(?:events|leases|masterleases|ranges|serviceaccounts\/kube-system|flowschemas|prioritylevelconfigurations|apiregistration\.k8s\.io)\//;
+  /^\/registry\/(?:events|masterleases|ranges|(?:leases|serviceaccounts)\/kube-system|flowschemas|prioritylevelconfigurations|apiregistration\.k8s\.io)\//;
 
 const ADMISSION_API = "/apis/admissionregistration.k8s.io/v1";
 

@@ -7,7 +7,7 @@ import { type AddressInfo, connect } from "node:net";
 import { networkInterfaces } from "node:os";
 import type { CertificateData } from "@gatewright/core/tls";
 import { startTcpProxy } from "@gatewright/test-helpers";
-import type { ControlPlane } from "@gatewright/testing/control-plane";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { WebSocketServer } from "ws";
 import { parse } from "yaml";
 import { DEFAULT_INSPECTOR_PORT } from "../src/arguments/cluster.ts";
@@ -84,7 +84,7 @@ function forwardPorts(kubelet: ReturnType<typeof createServer>, getPort: (pod: s
 
 /**
  * Starts two replicas, and creates their Deployment, their Pods and a Node. The Node's kubelet has only logs and
- * forwarded ports.
+ * forwarded ports. The first replica is the leader, so the API server calls only that one.
  *
  * @param webhooks - YAML with the `webhooks` key of the configuration file
  */
@@ -95,7 +95,9 @@ export async function startReplicas(plane: ControlPlane, folder: ConfigurationFo
   const replicas: Replica[] = [];
   const kubelet = await startNode(plane, files, (name) => replicas.find(({ pod }) => pod === name));
   await createDeployment(plane);
-  for (const pod of ["gatewright-0", "gatewright-1"]) replicas.push(await startReplica(plane, folder, pod, webhooks));
+  const leader = await startReplica(plane, folder, "gatewright-0", webhooks);
+  await waitUntil(() => leader.getLog().includes("now the leader"), { what: "the first replica to hold the Lease" });
+  replicas.push(leader, await startReplica(plane, folder, "gatewright-1", webhooks));
   return {
     replicas,
     /** Completes the rollout of the Deployment, after which the server registers its webhooks. */
