@@ -86,6 +86,9 @@ describe("gatewright status", () => {
       await plane.request(`${here}/pods`, { body: { metadata: { name }, spec } });
     }
     await plane.request(`${here}/secrets`, { body: { metadata: { name: "a" } } });
+    // The server buffers its log for up to 100 ms.
+    const isLogged = () => running?.replicas[0]?.getLog().includes('"errors":[');
+    await waitUntil(isLogged, { what: "the last request in the server's log" });
     const { code, lines } = await status();
     expect(code).to.equal(1);
     expect(lines.slice(-2)).to.deep.equal([
