@@ -47,10 +47,11 @@ describe("the watchdog", () => {
     ["mutate", "timer"],
   ]) {
     it(`stalls once if five plugins share a slow regular expression: ${phase}, ${action}`, async () => {
-      const { review, send, getOutput } = await startServer({ env: FAST });
+      const { review, send, waitForOutput, getOutput } = await startServer({ env: FAST });
       const response = await review(`/${phase}/five.example.com`, { data: { do: action } }, "alice");
       expect(response).to.match(new RegExp(`^plugin "${phase}-1" failed \\(${TIMEOUT}\\):`));
       expect(await send("innocent", "wait")).to.include(ALLOWED);
+      await waitForOutput(new RegExp(BLOCKED));
       expect(getOutput().split(BLOCKED)).to.have.length(2);
     });
   }
@@ -93,6 +94,7 @@ describe("the watchdog", () => {
     const { send, waitForOutput, getOutput } = await startServer({ env: FAST });
     const attacks = Array.from({ length: 40 }, () => send("guilty", "regexp", CONTROLLER));
     for (const response of await Promise.all(attacks)) expect(response).to.include(TIMEOUT);
+    await waitForOutput(new RegExp(BLOCKED));
     expect(getOutput().split(BLOCKED)).to.have.length(2);
     expect(await send("guilty", "", CONTROLLER)).to.include(TIMEOUT);
     await waitForOutput(/rejected by the circuit breaker/);
