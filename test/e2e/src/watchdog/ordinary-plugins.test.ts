@@ -51,9 +51,9 @@ describe("the limiter and the watchdog, with ordinary plugins", () => {
 
   for (const action of ["import", "topLevelAwait"]) {
     it(`let a handler import a slow module: ${action}`, async () => {
-      const { review, getOutput } = await startServer();
+      const { review, stopAndReadOutput } = await startServer();
       await expectAllowed(1, () => review("/validate/innocent.example.com?timeout=30s", { data: { do: action } }, "a"));
-      expect(getOutput()).to.not.include("event loop");
+      expect(await stopAndReadOutput()).to.not.include("event loop");
     });
   }
 

@@ -49,7 +49,14 @@ export function useProcesses() {
     return {
       child,
       exited: once(child, "exit"),
-      getOutput: () => output,
+      /** Shuts the process down, and returns its complete output. While a server runs, its logger buffers lines. */
+      async stopAndReadOutput(): Promise<string> {
+        const closed = once(child, "close");
+        expect(child.kill("SIGTERM"), `the process is still running. Its output:\n${output}`).to.equal(true);
+        // The logger is only flushed if the process exits by itself.
+        expect(await closed, output).to.deep.equal([0, null]);
+        return output;
+      },
       async waitForOutput(pattern: RegExp): Promise<RegExpExecArray> {
         const hasMatchedOrExited = () => pattern.test(output) || child.stdout.closed;
         await waitUntil(hasMatchedOrExited, { what: String(pattern), timeoutMs: 100_000 });

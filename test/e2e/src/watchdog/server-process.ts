@@ -241,6 +241,7 @@ await serve({
   port: 0,
   host: "127.0.0.1",
   tls: { development: { folder } },
+  shutdown: { gracePeriodSeconds: 0 },
   middleware: [(ctx, next) => (ctx.path === "/slow" ? compute(3_500) : next())],
   // An async function subscribes to the promise that it returns in a microtask, which a termination could drop.
   aroundReview: async (_review, next) => next(),

@@ -47,12 +47,11 @@ describe("the watchdog", () => {
     ["mutate", "timer"],
   ]) {
     it(`stalls once if five plugins share a slow regular expression: ${phase}, ${action}`, async () => {
-      const { review, send, waitForOutput, getOutput } = await startServer({ env: FAST });
+      const { review, send, stopAndReadOutput } = await startServer({ env: FAST });
       const response = await review(`/${phase}/five.example.com`, { data: { do: action } }, "alice");
       expect(response).to.match(new RegExp(`^plugin "${phase}-1" failed \\(${TIMEOUT}\\):`));
       expect(await send("innocent", "wait")).to.include(ALLOWED);
-      await waitForOutput(new RegExp(BLOCKED));
-      expect(getOutput().split(BLOCKED)).to.have.length(2);
+      expect((await stopAndReadOutput()).split(BLOCKED)).to.have.length(2);
     });
   }
 
@@ -78,29 +77,28 @@ describe("the watchdog", () => {
   }
 
   it("applies the application's stack formatter only after the termination", async () => {
-    const { send, waitForOutput, getOutput } = await startServer({ env: FAST });
+    const { send, waitForOutput, stopAndReadOutput } = await startServer({ env: FAST });
     expect(await send("guilty", "blockWithFormatter")).to.include(TIMEOUT);
-    expect(getOutput()).to.not.include("application code ran in a sample");
     await waitForOutput(new RegExp(`original\\.ts:1.*${BLOCKED}`));
+    expect(await stopAndReadOutput()).to.not.include("application code ran in a sample");
   });
 
   it("is off with one warning on an untested major version of Node.js", async () => {
-    const { send, getOutput } = await startServer({ env: { ...FAST, FAKE_VERSION: "99.0.0" } });
+    const { send, stopAndReadOutput } = await startServer({ env: { ...FAST, FAKE_VERSION: "99.0.0" } });
     expect(await send("innocent", "compute2000")).to.include(ALLOWED);
-    expect(getOutput().match(/tested on Node.js 99.*the watchdog is disabled/g)).to.have.length(1);
+    expect((await stopAndReadOutput()).match(/tested on Node.js 99.*the watchdog is disabled/g)).to.have.length(1);
   });
 
   it("opens the circuit breaker for one user, namespace and plugin", async () => {
-    const { send, waitForOutput, getOutput } = await startServer({ env: FAST });
+    const { send, waitForOutput, stopAndReadOutput } = await startServer({ env: FAST });
     const attacks = Array.from({ length: 40 }, () => send("guilty", "regexp", CONTROLLER));
     for (const response of await Promise.all(attacks)) expect(response).to.include(TIMEOUT);
-    await waitForOutput(new RegExp(BLOCKED));
-    expect(getOutput().split(BLOCKED)).to.have.length(2);
     expect(await send("guilty", "", CONTROLLER)).to.include(TIMEOUT);
     await waitForOutput(/rejected by the circuit breaker/);
     expect(await send("guilty", "", CONTROLLER, "other")).to.include(ALLOWED);
     expect(await send("guilty", "", "alice")).to.include(ALLOWED);
     expect(await send("innocent", "", CONTROLLER)).to.include(ALLOWED);
+    expect((await stopAndReadOutput()).split(BLOCKED)).to.have.length(2);
   });
 
   describe("liveness probe", () => {
@@ -286,22 +284,25 @@ describe("the watchdog", () => {
   it("warns once at startup if --permission denies the inspector, and survives a stall", async () => {
     const flags = ["--permission", "--allow-worker", "--allow-fs-read=*", "--allow-fs-write=*"];
     if (process.allowedNodeEnvironmentFlags.has("--allow-net")) flags.push("--allow-net");
-    const { send, getOutput } = await startServer({ flags });
+    const { send, stopAndReadOutput } = await startServer({ flags });
     expect(await send("innocent", "compute500")).to.include(ALLOWED);
-    expect(getOutput().match(/--permission denies.*the watchdog is disabled/g)).to.have.length(1);
+    expect((await stopAndReadOutput()).match(/--permission denies.*the watchdog is disabled/g)).to.have.length(1);
   });
 
   it("warns once if something opens the inspector", async () => {
-    const { send, review, waitForOutput, getOutput } = await startServer();
+    const { send, review, waitForOutput, stopAndReadOutput } = await startServer();
     await send("innocent", "inspect");
     await waitForOutput(/inspector is open.*the watchdog is disabled/);
     const response = await review("/validate/innocent.example.com?timeout=30s", { data: { do: "chunks" } }, "alice");
     expect(response).to.include(ALLOWED);
-    expect(getOutput().match(/the watchdog is disabled/g)).to.have.length(1);
+    expect((await stopAndReadOutput()).match(/the watchdog is disabled/g)).to.have.length(1);
   });
 
   it("leaves a handler alone at a breakpoint", async () => {
-    const { send, waitForOutput, getOutput } = await startServer({ flags: ["--inspect=127.0.0.1:0"], env: FAST });
+    const { send, waitForOutput, stopAndReadOutput } = await startServer({
+      flags: ["--inspect=127.0.0.1:0"],
+      env: FAST,
+    });
     const [url] = await waitForOutput(/ws:\S+/);
     const socket = new WebSocket(url);
     await once(socket, "open");
@@ -314,8 +315,9 @@ describe("the watchdog", () => {
     await delay(4_000);
     socket.send('{"id":2,"method":"Debugger.resume"}');
     expect(await response).to.include(ALLOWED);
-    expect(getOutput()).to.not.include(BLOCKED);
+    // Node doesn't exit while a debugger is attached.
     socket.close();
+    expect(await stopAndReadOutput()).to.not.include(BLOCKED);
   });
 
   // Under mocha, the watchdog terminates the handler. `node --test` can enable async hooks, so it may have to exit.
