@@ -10,8 +10,8 @@ WORKDIR /build
 COPY . .
 # The root has the compiler.
 RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter gatewright-workspace --filter '@gatewright/image...'
-RUN npx tsc -b packages/image && node packages/inspector/build.ts
-RUN node packages/image/build.ts /app
+RUN npx tsc -b tools/image && node extras/inspector/build.ts
+RUN node tools/image/build.ts /app
 
 # Distroless has no shell or package manager, just Node, its libraries, CA certificates and a "nonroot" user.
 FROM gcr.io/distroless/nodejs24-debian13:nonroot@sha256:6abfcb367ebc291572c774c1592a986be2ab26a2486f73093401327495a5962a

@@ -149,7 +149,7 @@ importers:
         version: link:../../packages/core
       '@gatewright/inspector':
         specifier: workspace:^
-        version: link:../../packages/inspector
+        version: link:../../extras/inspector
       '@gatewright/kubernetes':
         specifier: workspace:^
         version: link:../../packages/kubernetes
@@ -246,48 +246,48 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
-  packages/image:
+  tools/image:
     dependencies:
       '@gatewright/core':
         specifier: workspace:^
-        version: link:../core
+        version: link:../../packages/core
       '@gatewright/inspector':
         specifier: workspace:^
-        version: link:../inspector
+        version: link:../../extras/inspector
       '@gatewright/kubernetes':
         specifier: workspace:^
-        version: link:../kubernetes
+        version: link:../../packages/kubernetes
       '@gatewright/opentelemetry':
         specifier: workspace:^
-        version: link:../opentelemetry
+        version: link:../../extras/opentelemetry
       '@gatewright/plugin-etcd-leader-guard':
         specifier: workspace:^
-        version: link:../plugin-etcd-leader-guard
+        version: link:../../packages/plugin-etcd-leader-guard
       '@gatewright/plugin-image-signatures':
         specifier: workspace:^
-        version: link:../plugin-image-signatures
+        version: link:../../extras/plugin-image-signatures
       '@gatewright/plugin-namespace-quota':
         specifier: workspace:^
-        version: link:../plugin-namespace-quota
+        version: link:../../packages/plugin-namespace-quota
       '@gatewright/plugin-namespace-tenancy':
         specifier: workspace:^
-        version: link:../plugin-namespace-tenancy
+        version: link:../../packages/plugin-namespace-tenancy
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:^
-        version: link:../plugin-run-as-nonroot
+        version: link:../../packages/plugin-run-as-nonroot
       '@gatewright/server':
         specifier: workspace:^
-        version: link:../server
+        version: link:../../packages/server
     devDependencies:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
 
-  packages/inspector:
+  extras/inspector:
     dependencies:
       '@gatewright/core':
         specifier: workspace:*
-        version: link:../core
+        version: link:../../packages/core
       '@koa/router':
         specifier: ^15.7.0
         version: 15.7.0(koa@3.3.0)(supports-color@8.1.1)
@@ -347,11 +347,11 @@ importers:
 
   packages/kubernetes-types: {}
 
-  packages/opentelemetry:
+  extras/opentelemetry:
     dependencies:
       '@gatewright/core':
         specifier: workspace:*
-        version: link:../core
+        version: link:../../packages/core
       '@opentelemetry/api':
         specifier: ^1.10.0
         version: 1.10.0
@@ -367,10 +367,10 @@ importers:
     devDependencies:
       '@gatewright/kubernetes':
         specifier: workspace:*
-        version: link:../kubernetes
+        version: link:../../packages/kubernetes
       '@gatewright/server':
         specifier: workspace:*
-        version: link:../server
+        version: link:../../packages/server
       '@grpc/grpc-js':
         specifier: 1.14.3
         version: 1.14.3
@@ -403,7 +403,7 @@ importers:
         specifier: workspace:^
         version: link:../testing
 
-  packages/plugin-image-signatures:
+  extras/plugin-image-signatures:
     dependencies:
       '@sigstore/bundle':
         specifier: ^5.0.1
@@ -426,10 +426,10 @@ importers:
     devDependencies:
       '@gatewright/core':
         specifier: workspace:^
-        version: link:../core
+        version: link:../../packages/core
       '@gatewright/kubernetes':
         specifier: workspace:^
-        version: link:../kubernetes
+        version: link:../../packages/kubernetes
       '@gatewright/policies':
         specifier: workspace:^
         version: link:../policies
@@ -438,7 +438,7 @@ importers:
         version: link:../../test/helpers
       '@gatewright/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../../packages/testing
       '@sigstore/mock':
         specifier: 0.13.0
         version: 0.13.0(supports-color@8.1.1)
@@ -473,17 +473,17 @@ importers:
         specifier: workspace:^
         version: link:../testing
 
-  packages/policies:
+  extras/policies:
     devDependencies:
       '@gatewright/core':
         specifier: workspace:^
-        version: link:../core
+        version: link:../../packages/core
       '@gatewright/test-helpers':
         specifier: workspace:*
         version: link:../../test/helpers
       '@gatewright/testing':
         specifier: workspace:^
-        version: link:../testing
+        version: link:../../packages/testing
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -498,7 +498,7 @@ importers:
         version: link:../kubernetes
       '@gatewright/policies':
         specifier: workspace:*
-        version: link:../policies
+        version: link:../../extras/policies
       fast-json-patch:
         specifier: ^3.1.1
         version: 3.1.1
@@ -511,13 +511,13 @@ importers:
     devDependencies:
       '@gatewright/inspector':
         specifier: workspace:*
-        version: link:../inspector
+        version: link:../../extras/inspector
       '@gatewright/plugin-etcd-leader-guard':
         specifier: workspace:*
         version: link:../plugin-etcd-leader-guard
       '@gatewright/plugin-image-signatures':
         specifier: workspace:*
-        version: link:../plugin-image-signatures
+        version: link:../../extras/plugin-image-signatures
       '@gatewright/plugin-namespace-quota':
         specifier: workspace:*
         version: link:../plugin-namespace-quota
@@ -574,7 +574,7 @@ importers:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.16)(yaml@2.9.1))
 
-  packages/ui:
+  extras/ui:
     dependencies:
       '@codemirror/lang-yaml':
         specifier: 6.1.3
@@ -611,7 +611,7 @@ importers:
         version: link:../../packages/core
       '@gatewright/inspector':
         specifier: workspace:^
-        version: link:../../packages/inspector
+        version: link:../../extras/inspector
       '@gatewright/kubernetes':
         specifier: workspace:^
         version: link:../../packages/kubernetes
@@ -645,7 +645,7 @@ importers:
         version: link:../../packages/core
       '@gatewright/inspector':
         specifier: workspace:^
-        version: link:../../packages/inspector
+        version: link:../../extras/inspector
       '@gatewright/kubernetes':
         specifier: workspace:^
         version: link:../../packages/kubernetes
@@ -774,7 +774,7 @@ importers:
         version: link:../../packages/core
       '@gatewright/inspector':
         specifier: workspace:*
-        version: link:../../packages/inspector
+        version: link:../../extras/inspector
       '@gatewright/kubernetes':
         specifier: workspace:*
         version: link:../../packages/kubernetes
@@ -783,7 +783,7 @@ importers:
         version: link:../../packages/kubernetes-types
       '@gatewright/policies':
         specifier: workspace:*
-        version: link:../../packages/policies
+        version: link:../../extras/policies
       '@gatewright/server':
         specifier: workspace:*
         version: link:../../packages/server
@@ -817,7 +817,7 @@ importers:
         version: link:../../packages/plugin-etcd-leader-guard
       '@gatewright/plugin-image-signatures':
         specifier: workspace:*
-        version: link:../../packages/plugin-image-signatures
+        version: link:../../extras/plugin-image-signatures
       '@gatewright/plugin-namespace-quota':
         specifier: workspace:*
         version: link:../../packages/plugin-namespace-quota
@@ -893,13 +893,13 @@ importers:
         version: link:../../packages/plugin-run-as-nonroot
       '@gatewright/policies':
         specifier: workspace:*
-        version: link:../../packages/policies
+        version: link:../../extras/policies
       '@gatewright/simulator':
         specifier: workspace:*
         version: link:../../packages/simulator
       '@gatewright/ui':
         specifier: workspace:*
-        version: link:../../packages/ui
+        version: link:../../extras/ui
       ipaddr.js:
         specifier: 2.5.0
         version: 2.5.0

@@ -1,5 +1,6 @@
 packages:
   - "packages/*"
+  - "extras/*"
   - "tools/*"
   # Not examples/custom-webhook: a stranger's project, which npm installs from packed tarballs.
   - examples/operator

@@ -24,7 +24,7 @@ function readDeclarations(entry: string): string {
 
 const errors: string[] = [];
 let exportCount = 0;
-const pluginEntries = globSync("packages/plugin-*/dist/index.d.ts");
+const pluginEntries = globSync("{packages,extras}/plugin-*/dist/index.d.ts");
 for (const entry of [...listEntries().map(({ types }) => types), ...pluginEntries]) {
   const declarations = readDeclarations(entry);
   const names = listExportedNames(entry);

@@ -30,7 +30,7 @@ const formatImport = ({ from, to }: Import) => `${from} → ${to}`;
 
 /** Checks the workspace in the folder `root`. Its packages must be built. */
 export async function checkImports(root: string): Promise<{ files: string[]; violations: Violation[] }> {
-  const files = globSync("{packages,tools,test,examples,scripts}/**/{,.vitepress/}*.{ts,tsx}", {
+  const files = globSync("{packages,extras,tools,test,examples,scripts}/**/{,.vitepress/}*.{ts,tsx}", {
     cwd: root,
     // The templates and the project made from them have their dependencies only after an installation.
     exclude: ["**/node_modules", "**/dist", "tools/create-gatewright/templates", "examples/custom-webhook"],

@@ -11,12 +11,12 @@ import { findStabilityErrors, findUnstableImports, getPackageName, listNames, ty
 
 /** The files that users read and copy. */
 const USER_FACING_FILES = [
-  "{README.md,docs/**/*.md,{packages,tools}/*/{README.md,docs/*.md}}",
-  "{examples,packages/plugin-*,packages/policies,tools/create-gatewright/templates}/**/*.{md,ts}",
+  "{README.md,docs/**/*.md,{packages,extras,tools}/*/{README.md,docs/*.md}}",
+  "{examples,{packages,extras}/plugin-*,extras/policies,tools/create-gatewright/templates}/**/*.{md,ts}",
 ];
 
 /** Our own tests of the plugins and of the example server, which may import unstable names. */
-const OWN_TEST_FILE = /^(?:packages|examples\/server)\/.*(?:\.test\.ts$|\/test\/)/;
+const OWN_TEST_FILE = /^(?:packages|extras|examples\/server)\/.*(?:\.test\.ts$|\/test\/)/;
 
 const entries = listEntries();
 const isUpdate = process.argv.includes("--update");

@@ -74,7 +74,7 @@ function linkPackage(name: string, target: string): void {
 
 /** Links each package by its name, as in a user's project. */
 function linkPackages(): void {
-  for (const manifest of globSync("{packages,tools}/*/package.json")) {
+  for (const manifest of globSync("{packages,extras,tools}/*/package.json")) {
     const { name } = JSON.parse(readFileSync(manifest, "utf8")) as { name: string };
     linkPackage(name, dirname(manifest));
   }

@@ -16,15 +16,15 @@ const PAGE = join(ROOT, "docs/architecture.md");
 const MERMAID_BLOCK_CONTENT = /(?<=```mermaid\n).*?(?=\n```)/s;
 
 function drawPackages(): string {
-  const packages = globSync("{packages,tools}/*/package.json", { cwd: ROOT })
+  const packages = globSync("{packages,extras,tools}/*/package.json", { cwd: ROOT })
     .toSorted()
     .map((file) => {
       const [group = "", folder = ""] = dirname(file).split("/");
-      // All plugins share one box.
-      const id = folder.replace(/^plugin-.*/, "plugins");
+      // The reference plugins share one box.
+      const id = group === "packages" ? folder.replace(/^plugin-.*/, "reference-plugins") : folder;
       return { group, id, manifest: JSON.parse(readFileSync(join(ROOT, file), "utf8")) as Manifest };
     });
-  const subgraphs = ["tools", "packages"].flatMap((name) => [
+  const subgraphs = ["tools", "extras", "packages"].flatMap((name) => [
     `subgraph ${name}`,
     ...new Set(packages.filter(({ group }) => group === name).map(({ id }) => `  ${id}`)),
     "end",

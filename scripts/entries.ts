@@ -29,7 +29,7 @@ const USER_ENTRIES = /^@gatewright\/(?:core|kubernetes|server|testing(?:\/contro
 
 /** Lists the entry points of the published packages. Reading `exports` ensures that a new one gets a report. */
 export function listEntries(): Entry[] {
-  return globSync("{packages,tools}/*/package.json", { cwd: ROOT })
+  return globSync("{packages,extras,tools}/*/package.json", { cwd: ROOT })
     .toSorted()
     .flatMap((file) => {
       const manifest = JSON.parse(readFileSync(join(ROOT, file), "utf8")) as Manifest;

@@ -4,15 +4,15 @@ import type { IForbiddenRuleType } from "dependency-cruiser";
 import { coreFolders, reviewFolders } from "./architecture.ts";
 
 /** Matches the folder of a package in a path. A rule can refer to the folder as `$1`. */
-export const packageFolder = "^((?:packages|tools|test|examples)/[^/]+|scripts)/";
+export const packageFolder = "^((?:packages|extras|tools|test|examples)/[^/]+|scripts)/";
 
 /** Matches the code of a package that runs without the devDependencies. */
-export const packageSource = "^(?:packages|tools|examples)/[^/]+/src/";
+export const packageSource = "^(?:packages|extras|tools|examples)/[^/]+/src/";
 
 const coreSource = "^packages/core/src/";
 const testFile = "\\.test\\.ts$";
-const fixtureFolder = "^(?:packages|tools|examples)/[^/]+/test/";
-const scriptFile = "^scripts/|^(?:packages|tools)/[^/]+/scripts/|^tools/site/(?:build|preview)\\.ts$";
+const fixtureFolder = "^(?:packages|extras|tools|examples)/[^/]+/test/";
+const scriptFile = "^scripts/|^(?:packages|extras|tools)/[^/]+/scripts/|^tools/site/(?:build|preview)\\.ts$";
 
 /** Tests, and the files that tests share. */
 export const testCode = [testFile, fixtureFolder];
@@ -86,7 +86,7 @@ export function createImportRules(): IForbiddenRuleType[] {
       severity: "error",
       from: { path: packageFolder },
       to: {
-        path: "^(?:packages|tools|test|examples)/",
+        path: "^(?:packages|extras|tools|test|examples)/",
         pathNot: ["^$1/", fixtureFolder],
         dependencyTypes: ["local"],
       },
@@ -95,7 +95,7 @@ export function createImportRules(): IForbiddenRuleType[] {
       name: "plugin-imports-only-core",
       comment: "Of this workspace, a plugin imports only the main entry of core, so that anybody can copy the plugin.",
       severity: "error",
-      from: { path: "^(packages/(?:plugin-[^/]+|policies))/src/", pathNot: testFile },
+      from: { path: "^((?:packages|extras)/(?:plugin-[^/]+|policies))/src/", pathNot: testFile },
       to: { path: packageFolder, pathNot: ["^$1/", "^packages/core/dist/index\\.js$"] },
     },
     {

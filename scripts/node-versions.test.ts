@@ -20,7 +20,7 @@ describe("the supported Node.js versions", () => {
       // This Node.js only starts the installation, which brings its own.
       'package.json:"node": ">=20"',
       // Sigstore's client requires these.
-      'packages/plugin-image-signatures/package.json:"node": "^22.22.2 || >=24.15"',
+      'extras/plugin-image-signatures/package.json:"node": "^22.22.2 || >=24.15"',
     ]);
   });
 

@@ -47,7 +47,7 @@ export function packPackages(folder: string): string[] {
 function copyWorkspace(target: string): string[] {
   const copy = (path: string) => cpSync(path, join(target, path), { recursive: true });
   // pnpm adds the LICENSE to each package, and reads all manifests to replace `workspace:*` with versions.
-  const manifests = globSync("{packages,test,tools}/*/package.json");
+  const manifests = globSync("{packages,extras,test,tools}/*/package.json");
   for (const file of ["LICENSE", "package.json", "pnpm-workspace.yaml", ...manifests]) copy(file);
   const names: string[] = [];
   for (const file of manifests) {

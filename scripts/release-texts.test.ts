@@ -45,7 +45,7 @@ describe("until-release blocks", () => {
     const pattern = new RegExp(published.map(({ source }) => source).join("|"));
     // Users do not read tests. npm's provenance needs the repository's URL in each package.json.
     const files = findFiles("gatewright").filter(
-      (file) => !/\.test\.ts$|^(?:packages|tools)\/[\w-]+\/package\.json$/.test(file),
+      (file) => !/\.test\.ts$|^(?:packages|extras|tools)\/[\w-]+\/package\.json$/.test(file),
     );
     expect(files).to.include("README.md");
     expect(findLines(files, pattern)).to.deep.equal([]);

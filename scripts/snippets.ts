@@ -17,8 +17,8 @@ export interface Snippet {
 const DOCUMENT_GLOBS = [
   "*.md",
   "docs/**/*.md",
-  "{packages,tools}/*/README.md",
-  "packages/*/docs/**/*.md",
+  "{packages,extras,tools}/*/README.md",
+  "{packages,extras}/*/docs/**/*.md",
   "examples/**/README.md",
   "test/{e2e,bench}/**/*.md",
 ];

@@ -27,9 +27,12 @@ const INSTALL_TESTS = "test/e2e/src/packages";
 /** This file takes longer than all other README tests combined, so it runs in its own process. */
 const COMMANDS_TEST = "test/e2e/src/readme/commands.test.ts";
 
-const testFiles = globSync("{examples/{injector,operator,recipes,server},packages,scripts,test,tools}/**/*.test.ts", {
-  exclude: (name) => name === "node_modules" || name === "dist",
-});
+const testFiles = globSync(
+  "{examples/{injector,operator,recipes,server},packages,extras,scripts,test,tools}/**/*.test.ts",
+  {
+    exclude: (name) => name === "node_modules" || name === "dist",
+  },
+);
 const isReadme = (file: string) => file.startsWith("test/e2e/src/readme/");
 const isOther = (file: string) => !isUnitTest(file) && !isReadme(file);
 

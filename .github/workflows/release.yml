@@ -53,7 +53,7 @@ jobs:
       - name: Write the Helm chart
         run: |
           npm run setup
-          node tools/cli/dist/main.js manifests -c packages/image/gatewright.yaml -o helm --output-dir chart
+          node tools/cli/dist/main.js manifests -c tools/image/gatewright.yaml -o helm --output-dir chart
       - run: echo "$TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
         env: { TOKEN: "${{ github.token }}" }
       - name: Build, push and sign the image

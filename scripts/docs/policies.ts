@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
 import { stringify } from "yaml";
-import { type Policy, readPolicies } from "../../packages/policies/test/policies.ts";
+import { type Policy, readPolicies } from "../../extras/policies/test/policies.ts";
 
-const PACKAGE = "packages/policies";
+const PACKAGE = "extras/policies";
 const PACKAGE_ROOT = join(import.meta.dirname, "../..", PACKAGE);
 
 const AREAS: Readonly<Record<string, string>> = {

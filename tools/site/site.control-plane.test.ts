@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
 import type { Browser, Page } from "playwright-core";
-import { launchBrowser } from "../../packages/inspector/test/browser.ts";
+import { launchBrowser } from "../../extras/inspector/test/browser.ts";
 import { listEntries } from "../../scripts/entries.ts";
 import { listNames } from "../../scripts/stability.ts";
 import { servePreview } from "./preview.ts";
@@ -16,7 +16,7 @@ const DIST = "tools/site/dist";
 const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = ""]) => found);
 const findNames = (pattern: string) => globSync(pattern).map((file) => basename(file, ".example.yaml"));
 
-const policies = findNames("packages/policies/src/*/*.example.yaml");
+const policies = findNames("extras/policies/src/*/*.example.yaml");
 const recipes = findNames("examples/recipes/src/*.example.yaml");
 
 describe("the site", () => {

@@ -10,7 +10,7 @@ import { type ApiResponse, type ControlPlane, registerServer, waitUntil } from "
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";
 import { parse } from "yaml";
-import type { Example } from "../../../packages/policies/test/policies.ts";
+import type { Example } from "../../../extras/policies/test/policies.ts";
 import { names, readRecipeFile } from "./recipes.ts";
 
 const RBAC = "rbac.authorization.k8s.io";

@@ -19,7 +19,7 @@ const PAGE = `
 
 describe("the browser entry point", () => {
   it("exports all functions that the built-in policies import", async () => {
-    const policies = fileURLToPath(new URL("../../policies", import.meta.url));
+    const policies = fileURLToPath(new URL("../../../extras/policies", import.meta.url));
     const entryPoints = globSync(`${policies}/src/*/*.ts`, { exclude: ["**/*.test.ts"] });
     const options = { bundle: true, platform: "browser", write: false, outdir: policies } as const;
     // Only the policy no-external-ips needs a module of Node.
@@ -28,7 +28,7 @@ describe("the browser entry point", () => {
   });
 
   it("bundles to less than 250 kB, and reviews a request without Node.js modules or globals", async () => {
-    const resolveDir = fileURLToPath(new URL("../../policies", import.meta.url));
+    const resolveDir = fileURLToPath(new URL("../../../extras/policies", import.meta.url));
     const { outputFiles } = await build({
       stdin: { contents: PAGE, resolveDir },
       bundle: true,

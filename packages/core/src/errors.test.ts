@@ -28,7 +28,7 @@ describe("errorCodes", () => {
     const sections = readFileSync(`${root}docs/errors.md`, "utf8").matchAll(/^## (GW_\w+)$/gm);
     const codes = Object.keys(errorCodes);
     expect([...sections].map(([, code]) => code)).to.have.members(codes);
-    for (const file of globSync(`${root}{*.md,docs/**/*.md,{packages,tools}/*/README.md}`)) {
+    for (const file of globSync(`${root}{*.md,docs/**/*.md,{packages,extras,tools}/*/README.md}`)) {
       const named = readFileSync(file, "utf8").match(/\bGW_[A-Z0-9_]+\b/g) ?? [];
       expect(codes, file).to.include.members(named);
     }

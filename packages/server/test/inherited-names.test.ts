@@ -7,7 +7,7 @@ import fc from "fast-check";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { readRecipeFile, names as recipes } from "../../../examples/recipes/test/recipes.ts";
-import { type Example, readPolicies } from "../../policies/test/policies.ts";
+import { type Example, readPolicies } from "../../../extras/policies/test/policies.ts";
 
 type Factory = (config?: object) => Plugin;
 
@@ -133,7 +133,7 @@ describe("handling of Object.prototype names, such as constructor", () => {
     const unlabeled = { ...pod, metadata: { name: "web" } };
     const example = { config: { labels: { team: ["*"] } }, allowed: [pod] };
     const scenarios = [example, { ...example, existing: [unlabeled] }].flatMap(toScenarios);
-    await assertNamesAreData(await load("packages/policies/src/objects/required-labels"), scenarios);
+    await assertNamesAreData(await load("extras/policies/src/objects/required-labels"), scenarios);
   });
 
   it("treats them as data in team-limits, if the team has no limit", async () => {

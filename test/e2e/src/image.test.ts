@@ -37,7 +37,7 @@ describe("the folder /app of the container image", () => {
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "gatewright-image-"));
     app = join(folder, "app");
-    await run(process.execPath, [join(ROOT, "packages/image/build.ts"), app]);
+    await run(process.execPath, [join(ROOT, "tools/image/build.ts"), app]);
   });
   after(async () => {
     server?.kill("SIGKILL");

@@ -356,7 +356,7 @@ describe("the code of the guides", () => {
     const folder = await writeGuide("protect-from-deletion");
     await runSuites(() => importFile(folder, "plugins/protect-claims.test.ts"));
     await mkdir(join(folder, "node_modules/@gatewright"), { recursive: true });
-    await symlink(resolve("packages/policies"), join(folder, "node_modules/@gatewright/policies"));
+    await symlink(resolve("extras/policies"), join(folder, "node_modules/@gatewright/policies"));
     const { webhooks } = await importFile(folder, "gatewright.config.ts");
     const labeled = claim({ "gatewright.dev/protected": "true" });
     const objects = [namespace("shop"), { ...labeled, metadata: { ...labeled.metadata, namespace: "shop" } }];

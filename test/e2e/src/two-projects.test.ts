@@ -63,7 +63,7 @@ describe("two projects in one cluster", () => {
 
   it("share no cluster-wide name, for all templates and examples", async () => {
     const configs = [
-      "packages/image/gatewright.yaml",
+      "tools/image/gatewright.yaml",
       "examples/injector/gatewright.yaml",
       "examples/operator/gatewright.config.ts",
       "examples/server/etcd/gatewright.yaml",

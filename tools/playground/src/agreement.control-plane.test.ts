@@ -8,7 +8,7 @@ import { parseYaml, toYaml } from "@gatewright/ui/yaml";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import type { Page } from "playwright-core";
-import { getPodTemplates } from "../../../packages/policies/test/policies.ts";
+import { getPodTemplates } from "../../../extras/policies/test/policies.ts";
 import { getWarnings } from "../../cli/test/review/review-plane.ts";
 import { listExisting, NAMESPACE, readBuiltinPolicies, readCatalog, readRecipes } from "../read-examples.ts";
 import { getResult, waitForResult } from "../test/page.ts";

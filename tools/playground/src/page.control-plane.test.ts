@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import type { Locator, Page } from "playwright-core";
-import { axe } from "../../../packages/inspector/test/browser.ts";
+import { axe } from "../../../extras/inspector/test/browser.ts";
 import { getResult, type Playground, replaceText, waitForResult } from "../test/page.ts";
 import { usePlayground } from "../test/use-playground.ts";
 import { initialState } from "./state.ts";

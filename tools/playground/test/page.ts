@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "playwright-core";
-import { launchBrowser } from "../../../packages/inspector/test/browser.ts";
+import { launchBrowser } from "../../../extras/inspector/test/browser.ts";
 import { buildPlayground } from "../build.ts";
 import { initialState, type State, toFragment } from "../src/state.ts";
 

@@ -5,15 +5,15 @@ import { getTitle, type Page, ROOT, readRepositoryFile, toBlock } from "./page.t
 
 /** A glob for the files that become pages, unless they match `TEMPLATES`. */
 const DOCUMENTS =
-  "{*.md,{docs,packages,examples,test/bench,tools/{cli,create-gatewright,playground}}/**/*.md,tools/site/index.md}";
+  "{*.md,{docs,packages,extras,examples,test/bench,tools/{cli,create-gatewright,playground}}/**/*.md,tools/site/index.md}";
 const TEMPLATES = /\/templates\/|\/template\.md$/;
 
 /** The first matching pattern gives the route of a file. */
 const ROUTES: [RegExp, string][] = [
   [/^tools\/site\/index\.md$/, "index"],
   [/^README\.md$/, "start"],
-  [/^packages\/policies\/README\.md$/, "policies/index"],
-  [/^packages\/policies\/docs\/(.*)\.md$/, "policies/$1"],
+  [/^extras\/policies\/README\.md$/, "policies/index"],
+  [/^extras\/policies\/docs\/(.*)\.md$/, "policies/$1"],
   [/^examples\/recipes\/src\/(.*)\.md$/, "recipes/$1"],
   [/^(.*)\/README\.md$/, "$1/index"],
   [/^(.*)\.md$/, "$1"],
@@ -27,7 +27,7 @@ function toRoute(source: string): string {
 /** Returns the name of the built-in policy that a file describes. */
 function getPolicyName(source: string): string | undefined {
   if (source === "packages/plugin-run-as-nonroot/README.md") return "run-as-nonroot";
-  return /^packages\/policies\/docs\/(.*)\.md$/.exec(source)?.[1];
+  return /^extras\/policies\/docs\/(.*)\.md$/.exec(source)?.[1];
 }
 
 /** Inserts the playground before the first section, or at the end if there is none. */

@@ -21,7 +21,7 @@ if (isChanged && process.env.POSTINSTALL === "hang") {
 /** Copies what `npm run vendor` needs, and changes two packages without changing their versions. */
 function createOlderClone(): string {
   const clone = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "gatewright-older-")));
-  for (const path of ["package.json", "pnpm-workspace.yaml", "scripts", "packages", "tools/cli"]) {
+  for (const path of ["package.json", "pnpm-workspace.yaml", "scripts", "packages", "extras", "tools/cli"]) {
     const filter = (source: string) => basename(source) !== "src";
     fs.cpSync(path, join(clone, path), { recursive: true, verbatimSymlinks: true, filter });
   }

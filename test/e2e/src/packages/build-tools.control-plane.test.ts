@@ -48,7 +48,7 @@ const createPod = (name: string, spec: object = {}) => ({
 
 /** Returns a `main.ts` that uses every package that can run in a server. Each plugin has its own webhook. */
 function generateFullServerSource(etcd: EtcdCluster): string {
-  const { exports } = JSON.parse(readFileSync("packages/policies/package.json", "utf8"));
+  const { exports } = JSON.parse(readFileSync("extras/policies/package.json", "utf8"));
   const policies = Object.keys(exports).filter((name) => name !== "./package.json");
   const members = Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint]));
   const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });

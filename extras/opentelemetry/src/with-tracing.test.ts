@@ -22,9 +22,9 @@ import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-ho
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
-import { createRecordingLogger } from "../../core/test/log-recorder.ts";
-import { createReview, podRequest } from "../../core/test/reviews.ts";
-import { until } from "../../core/test/servers.ts";
+import { createRecordingLogger } from "../../../packages/core/test/log-recorder.ts";
+import { createReview, podRequest } from "../../../packages/core/test/reviews.ts";
+import { until } from "../../../packages/core/test/servers.ts";
 import { formatTree, type Receiver, setEnv, startReceiver } from "../test/receiver.ts";
 import { withTracing } from "./with-tracing.ts";
 

@@ -1,5 +1,5 @@
 /**
- * Builds the container image's `/app` directory: `node packages/image/build.ts FOLDER`.
+ * Builds the container image's `/app` directory: `node tools/image/build.ts FOLDER`.
  * The packages must be built, and the folder must be empty or missing.
  */
 import { execFileSync } from "node:child_process";
@@ -51,7 +51,7 @@ async function minify(folder: string): Promise<void> {
 }
 
 const [folder] = process.argv.slice(2);
-if (folder === undefined) throw new Error("Usage: node packages/image/build.ts FOLDER");
+if (folder === undefined) throw new Error("Usage: node tools/image/build.ts FOLDER");
 const modules = resolve(folder, "node_modules");
 install(resolve(folder));
 prune(modules);

@@ -1,5 +1,5 @@
 /**
- * Bundles the page of the inspector into `dist/page`: `node packages/inspector/build.ts`.
+ * Bundles the page of the inspector into `dist/page`: `node extras/inspector/build.ts`.
  * The files are embedded in one module, `files.js`, so that they're included when a user bundles a server.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

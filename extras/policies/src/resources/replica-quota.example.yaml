@@ -7,7 +7,7 @@ note: |
   **This policy prevents accidents, but doesn't limit the total number of Pods.** Users can create more workloads or
   Jobs, or forge annotations that make the Deployment controller scale a ReplicaSet far beyond `maxReplicas`. For a hard
   limit, give each namespace a ResourceQuota with `count/pods`, for example with
-  [namespace-quota](../../plugin-namespace-quota/README.md).
+  [namespace-quota](../../../packages/plugin-namespace-quota/README.md).
 existing:
   - apiVersion: apps/v1
     kind: Deployment

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { measureKeptMegabytes } from "../../core/test/kept-memory.ts";
+import { measureKeptMegabytes } from "../../../packages/core/test/kept-memory.ts";
 import type { RecordedReview } from "./recorded-review.ts";
 import { ReviewStore } from "./review-store.ts";
 

@@ -6,7 +6,7 @@ import { connectCluster } from "@gatewright/kubernetes";
 import { registerServer, startControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, describe, it } from "mocha";
-import { until } from "../../core/test/servers.ts";
+import { until } from "../../../packages/core/test/servers.ts";
 import { formatTree, type ReceivedSpan, setEnv, startReceiver } from "../test/receiver.ts";
 import { withTracing } from "./with-tracing.ts";
 

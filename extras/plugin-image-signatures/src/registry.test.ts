@@ -7,10 +7,10 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { createCa, issuePair } from "../../core/test/company-pki.ts";
-import { readServerNames } from "../../core/test/server-names.ts";
-import { temporaryFolders } from "../../core/test/test-authority.ts";
-import { startConnectProxy } from "../../kubernetes/test/connect-proxy.ts";
+import { createCa, issuePair } from "../../../packages/core/test/company-pki.ts";
+import { readServerNames } from "../../../packages/core/test/server-names.ts";
+import { temporaryFolders } from "../../../packages/core/test/test-authority.ts";
+import { startConnectProxy } from "../../../packages/kubernetes/test/connect-proxy.ts";
 import { createDispatcher } from "./registry.ts";
 
 describe("createDispatcher()", () => {
