@@ -44,36 +44,13 @@ describe("decodeReview(body): DecodedReview", () => {
     expect([...digits.values()]).to.deep.equal(["9007199254740993"]);
   });
 
-  const bodies: Record<string, [body: string, message: RegExp]> = {
-    "an empty body": ["", /^the body is not JSON$/],
-    "invalid JSON": ["{a:1}", /^the body is not JSON$/],
-    "another kind": [reviewBodyWith({}, { kind: "ConversionReview" }), /not an AdmissionReview/],
-    "another version": [reviewBodyWith({}, { apiVersion: "admission.k8s.io/v2" }), /must be .*v1 or/],
-    "a null request": [reviewBodyWith({}, { request: null }), /has no request$/],
-    "no uid": [reviewBodyWith({ uid: undefined }), /has no request$/],
-    "no user": [reviewBodyWith({ userInfo: undefined }), /has no request$/],
-    "a long uid": [reviewBodyWith({ uid: "a".repeat(5_000) }), /^uid must be/],
-    "a long namespace": [reviewBodyWith({ namespace: "a".repeat(5_000) }), /^namespace must be/],
-    "a list as its namespace": [reviewBodyWith({ namespace: ["a"] }), /^namespace must be/],
-    "a long username": [reviewBodyWith({ userInfo: { username: "a".repeat(5_000) } }), /^username must/],
-  };
-  for (const [what, [body, message]] of Object.entries(bodies)) {
-    it(`rejects a review with ${what}`, () => {
+  it("rejects a body that isn't JSON", () => {
+    for (const body of ["", "{a:1}"]) {
       expect(() => decode(body))
-        .to.throw(BadRequestError, message)
+        .to.throw(BadRequestError, /^the body is not JSON$/)
         .with.property("status", 400);
-    });
-  }
-
-  for (const field of ["object", "oldObject", "options"]) {
-    it(`rejects a review whose ${field} is not an object`, () => {
-      for (const value of ["x", "", 0, false, []]) {
-        expect(() => decode(reviewBodyWith({ [field]: value })))
-          .to.throw(BadRequestError, `${field} must be an object or null`)
-          .with.property("status", 400);
-      }
-    });
-  }
+    }
+  });
 
   it("doesn't quote the body in its error messages", () => {
     const secret = "c2VjcmV0";

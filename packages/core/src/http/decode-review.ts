@@ -1,11 +1,12 @@
 import type { TooComplex } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
 import { type IntegerDigits, isLargeInteger, parseJson } from "../json/exact-integers.ts";
-import { isEqualData, isRecord } from "../json/values.ts";
+import { isEqualData } from "../json/values.ts";
 import type { AdmissionObject, AdmissionRequest, AdmissionReviewVersion } from "../k8s/admission-review.ts";
 import type { ConversionRequest, ConversionReview } from "../k8s/conversion-review.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { countBytes } from "./body.ts";
+import { validateAdmissionReview, validateConversionReview } from "./envelope.ts";
 
 /** Result of `decodeReview`: a parsed admission request, and the API version of its AdmissionReview. @internal */
 export interface DecodedReview {
@@ -61,9 +62,6 @@ const MAX_LARGE_INTEGERS = 2 ** 18;
 /** Maximum nesting depth of a review, so that plugins can safely use recursion. API servers accept 10,000. */
 export const MAX_LEVELS = 1_000;
 
-/** Maximum length of a uid, a namespace or a username, because the server and its plugins keep them after a review. */
-const MAX_NAME_LENGTH = 4_096;
-
 /** Measured memory overhead of one parsed object or array, including a mutator's copy. */
 const CONTAINER_BYTES = 400;
 
@@ -78,20 +76,11 @@ const MEMORY_PER_BODY_BYTE = 3;
  */
 export function decodeReview(body: readonly Buffer[]): DecodedReview {
   const { review, digits, memory, values, isTooDeep, hasTooManyLargeIntegers } = parseBody(body);
-  const { apiVersion, kind, request } = isRecord(review) ? review : {};
-  if (kind !== "AdmissionReview") throw createBadRequest("the body is not an AdmissionReview");
-  if (apiVersion !== "admission.k8s.io/v1" && apiVersion !== "admission.k8s.io/v1beta1") {
-    throw createBadRequest("apiVersion must be admission.k8s.io/v1 or admission.k8s.io/v1beta1");
-  }
-  if (!isRequest(request)) throw createBadRequest("the AdmissionReview has no request");
-  assertName("uid", request.uid);
-  assertName("namespace", request.namespace);
-  assertName("username", request.userInfo.username);
-  for (const field of ["object", "oldObject", "options"] as const) {
-    // Go omits an empty object or writes null. Plugins get null in both cases.
-    const value = (request[field] ??= null);
-    if (value !== null && !isRecord(value)) throw createBadRequest(`${field} must be an object or null`);
-  }
+  const { apiVersion, request } = validateAdmissionReview(review);
+  // Go omits an empty object or writes null. Plugins get null in both cases.
+  request.object ??= null;
+  request.oldObject ??= null;
+  request.options ??= null;
   const decoded: DecodedReview = { apiVersion, request, digits, memory };
   const maxValues = request.operation === "UPDATE" ? MAX_UPDATE_VALUES : MAX_VALUES;
   if (isTooDeep) return withoutObjects(decoded, `${MAX_LEVELS} levels`);
@@ -107,26 +96,13 @@ export function decodeReview(body: readonly Buffer[]): DecodedReview {
  */
 export function decodeConversionReview(body: readonly Buffer[]): DecodedConversionReview {
   const { review, digits, memory, values, isTooDeep, hasTooManyLargeIntegers } = parseBody(body);
-  const { apiVersion, kind, request } = isRecord(review) ? review : {};
-  if (kind !== "ConversionReview") throw createBadRequest("the body is not a ConversionReview");
-  if (apiVersion !== "apiextensions.k8s.io/v1" && apiVersion !== "apiextensions.k8s.io/v1beta1") {
-    throw createBadRequest("apiVersion must be apiextensions.k8s.io/v1 or apiextensions.k8s.io/v1beta1");
-  }
+  const { apiVersion, request } = validateConversionReview(review);
   if (hasTooManyLargeIntegers) {
     throw new BadRequestError(413, `the body has more than ${MAX_LARGE_INTEGERS} large integers`);
   }
-  const { uid, desiredAPIVersion, objects } = isRecord(request) ? request : {};
-  if (typeof uid !== "string" || typeof desiredAPIVersion !== "string") {
-    throw createBadRequest("the ConversionReview has no request");
-  }
-  assertName("uid", uid);
-  assertName("desiredAPIVersion", desiredAPIVersion);
-  if (!Array.isArray(objects) || !objects.every(isKubernetesObject)) {
-    throw createBadRequest("objects must be a list of objects with apiVersion and kind");
-  }
   return {
     apiVersion,
-    request: { uid, desiredAPIVersion, objects },
+    request,
     digits,
     memory,
     findExceededLimit(object) {
@@ -137,11 +113,6 @@ export function decodeConversionReview(body: readonly Buffer[]): DecodedConversi
       return isLarge ? `${MAX_CONVERTED_VALUES} values` : undefined;
     },
   };
-}
-
-function isKubernetesObject(value: unknown): value is KubernetesObject {
-  if (!isRecord(value) || !isRecord(value["metadata"] ?? {})) return false;
-  return typeof value["apiVersion"] === "string" && typeof value["kind"] === "string";
 }
 
 /** Parses a body and measures its complexity. Large integers keep their exact digits, unless there are too many. */
@@ -191,21 +162,12 @@ function withoutObjects(decoded: DecodedReview, limit: string): DecodedReview {
   return { ...decoded, tooComplex: { reason: `it has more than ${limit}`, onlyRemovesFinalizers } };
 }
 
-function createBadRequest(message: string): BadRequestError {
-  return new BadRequestError(400, message);
-}
-
-function assertName(field: string, name: unknown): void {
-  if (name === undefined || (typeof name === "string" && name.length <= MAX_NAME_LENGTH)) return;
-  throw createBadRequest(`${field} must be a string of at most ${MAX_NAME_LENGTH} characters`);
-}
-
 function parseOrReject<T>(text: string, parser: (text: string) => T): T {
   try {
     return parser(text);
   } catch {
     // Discard V8's message, because it quotes the body, which may be a Secret.
-    throw createBadRequest("the body is not JSON");
+    throw new BadRequestError(400, "the body is not JSON");
   }
 }
 
@@ -248,11 +210,6 @@ function inspectJson(json: unknown): { isTooDeep: boolean; largeIntegers: number
   };
   visit(json, 1);
   return stats;
-}
-
-function isRequest(value: unknown): value is AdmissionRequest {
-  if (!isRecord(value) || typeof value["uid"] !== "string") return false;
-  return ["kind", "resource", "userInfo"].every((field) => isRecord(value[field]));
 }
 
 /** Adds the metadata of a deleted object to its request, without `managedFields`, which can be deeply nested too. */

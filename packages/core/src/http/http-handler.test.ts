@@ -89,6 +89,12 @@ describe("createHttpHandler(options): HttpHandler", () => {
       413,
       "the body is larger than 1999 bytes",
     ],
+    "a review without an operation": [
+      PATH,
+      { method: "POST", headers: JSON_TYPE, body: createReview({ operation: undefined as never }) },
+      400,
+      "invalid AdmissionReview: request.operation is required",
+    ],
     "no body": [PATH, { method: "POST", headers: JSON_TYPE }, 400, "the body is not JSON"],
   };
   for (const [what, [path, call, status, body]] of Object.entries(rejections)) {
