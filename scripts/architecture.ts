@@ -12,6 +12,7 @@ export const coreFolders = [
   "limits",
   "tls",
   "pipeline",
+  "layers",
   "watchdog",
   "runtime",
   "reconcile",

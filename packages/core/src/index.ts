@@ -40,7 +40,6 @@ export {
   GatewrightError,
 } from "./errors.ts";
 export { matchesGlob } from "./glob.ts";
-export type { AroundReview } from "./http/metrics-and-log.ts";
 export { clone, type DeepWritable } from "./json/clone.ts";
 export type { PatchOperation } from "./json/json-patch.ts";
 export type {
@@ -72,6 +71,7 @@ export { findQuantityIssues, parseQuantity } from "./k8s/quantity.ts";
 export type { PolicyRule } from "./k8s/resource.ts";
 export type { Rule, SideEffects } from "./k8s/rule.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
+export type { AroundReview } from "./layers/compose-layers.ts";
 export type { Logger, LogLevel, LogMethod } from "./logger.ts";
 export type { MetricDeclaration, PluginCounter, PluginGauge, PluginHistogram, PluginMetrics } from "./metrics/types.ts";
 export type { ClusterSource } from "./pipeline/open-cluster.ts";

@@ -17,7 +17,6 @@ import type { PluginEntry } from "../webhook/options.ts";
 import { isApplied } from "./enforcement.ts";
 import { mutate } from "./mutate.ts";
 import type { PluginResult } from "./plugin-result.ts";
-import { immediateScheduler } from "./review-scope.ts";
 
 interface Mutation {
   request: AdmissionRequest;
@@ -40,12 +39,7 @@ async function run(
   // Far enough away that only a plugin's own timeout can expire.
   const deadline = performance.now() + 60_000;
   const { observer } = createRecordingObserver();
-  const results = await mutate(
-    await loadPlugins(entries),
-    request,
-    { deadline, observer, scheduler: immediateScheduler },
-    new Map(),
-  );
+  const results = await mutate(await loadPlugins(entries), request, { deadline, observer }, new Map());
   expect(request).to.deep.equal(before);
   const patch = results.flatMap((result) => (isApplied(result.plugin, "mutate") ? result.changes : []));
   return { results, patch, request };

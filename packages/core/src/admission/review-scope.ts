@@ -1,5 +1,6 @@
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { ReviewContext } from "../plugin/define-plugin.ts";
+import type { Sender, WatchedCall } from "../watchdog-types.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 
@@ -8,7 +9,7 @@ export interface ReviewScope {
   /** When the review times out, on the clock of `performance.now()`. */
   readonly deadline: number;
   readonly observer: HandlerObserver;
-  readonly scheduler: HandlerScheduler;
+  readonly scheduler?: HandlerScheduler | undefined;
 }
 
 /**
@@ -39,23 +40,16 @@ export interface HandlerObserver {
   callAfterEnd?(plugin: LoadedPlugin, method: string, request: AdmissionRequest, hasTimedOut: boolean): void;
 }
 
-/** Decides when each handler of a review starts, and in which async context it runs. @internal */
+/**
+ * Lets the watchdog monitor the handlers of one review. This is an interface because the implementation needs Node,
+ * and reviews also run in browsers.
+ * @internal
+ */
 export interface HandlerScheduler {
-  schedule<T>(plugin: LoadedPlugin, request: AdmissionRequest, start: (call: HandlerCall) => Promise<T>): Promise<T>;
+  /** Returns a promise if the next handler must not start yet. */
+  waitForTurn(): Promise<void> | undefined;
+  /** Registers a call of the plugin's handler, as `Watchdog.watch` does. */
+  watch(plugin: LoadedPlugin, sender: Sender): WatchedCall | undefined;
+  /** Reports what the handler has returned, or undefined if it has thrown. */
+  track(watched: WatchedCall | undefined, returned: unknown): void;
 }
-
-/** Runs the plugin's code for one call of its handler. @internal */
-export interface HandlerCall {
-  /** Calls the handler, and returns its result. */
-  run(handle: () => unknown): unknown;
-  /** Calls `abort` after a timeout. The listeners of the handler's signal are plugin code, too. */
-  timeOut(abort: () => void): void;
-}
-
-/** Starts every handler right away. Under `serve()`, `WatchedScheduler` replaces it and produces the same results. */
-export const immediateScheduler: HandlerScheduler = {
-  schedule(plugin, { uid, namespace, userInfo }, start) {
-    const run = (code: () => unknown) => plugin.run(code, { uid, sender: { user: userInfo.username, namespace } });
-    return start({ run, timeOut: run });
-  },
-};

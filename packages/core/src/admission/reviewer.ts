@@ -13,7 +13,7 @@ import { findVersionMismatches, type VersionMismatchPolicy } from "../webhook/ve
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
 import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
-import { type HandlerObserver, type HandlerScheduler, immediateScheduler, type ReviewScope } from "./review-scope.ts";
+import type { HandlerObserver, HandlerScheduler, ReviewScope } from "./review-scope.ts";
 import { validate } from "./validate.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
@@ -53,9 +53,14 @@ export interface ReviewOptions {
    * @default false
    */
   isFromHttp?: boolean;
-  /** @default immediateScheduler */
+  /** The HTTP headers, for `aroundReview`. @default none */
+  headers?: Readonly<Record<string, string | string[] | undefined>>;
+  /** Set by the watchdog's layer. @default every handler starts right away */
   scheduler?: HandlerScheduler;
 }
+
+/** Reviews a decoded request. @internal */
+export type ReviewHandler = (request: AdmissionRequest, options?: ReviewOptions) => Promise<Outcome>;
 
 /**
  * Reviews the requests for one webhook in one phase, `mutate` or `validate`, with the plugins of the webhook.
@@ -64,7 +69,7 @@ export interface ReviewOptions {
 export interface Reviewer {
   readonly endpoint: WebhookEndpoint;
   /** Reviews one request. Never rejects: the outcome has the errors of plugins. */
-  review(request: AdmissionRequest, options?: ReviewOptions): Promise<Outcome>;
+  readonly review: ReviewHandler;
 }
 
 /**
@@ -144,7 +149,7 @@ function createReviewer(
   }
 
   async function review(received: AdmissionRequest, options: ReviewOptions = {}): Promise<Outcome> {
-    const { timeoutMs = DEFAULT_TIMEOUT_MS, digits = new Map(), tooComplex, scheduler = immediateScheduler } = options;
+    const { timeoutMs = DEFAULT_TIMEOUT_MS, digits = new Map(), tooComplex, scheduler } = options;
     const scope: ReviewScope = { deadline: performance.now() + timeoutMs, observer, scheduler };
     const request = options.isFromHttp ? received : copyRequest(received);
 

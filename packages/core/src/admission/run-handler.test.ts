@@ -5,7 +5,6 @@ import { createLatch, until } from "../../test/servers.ts";
 import { GatewrightError } from "../errors.ts";
 import type { PluginError } from "./plugin-error.ts";
 import { toPluginError } from "./plugin-error.ts";
-import { immediateScheduler } from "./review-scope.ts";
 import { runHandler } from "./run-handler.ts";
 
 const LONG_TIMEOUT_MS = 60_000;
@@ -22,7 +21,6 @@ async function run(handle: Handler, timeoutMs = LONG_TIMEOUT_MS, pluginTimeoutSe
   const result = runHandler(loadedPlugin, "validate", request, {
     deadline,
     observer: recording.observer,
-    scheduler: immediateScheduler,
   });
   return { result, ...recording };
 }

@@ -1,58 +1,70 @@
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import type { ReviewContext } from "../plugin/define-plugin.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { createContext } from "./handler-context.ts";
 import { type PluginError, toPluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
 import { assertNoResult } from "./return-value.ts";
-import type { AroundHandler, ReviewScope } from "./review-scope.ts";
+import type { ReviewScope } from "./review-scope.ts";
 
 /** Longest delay of Node's timers, in milliseconds. A timer with a longer delay would fire immediately. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 const TIMED_OUT = Symbol("timed out");
 
-const callDirectly: AroundHandler = ({ context }, next) => next(context);
-
 /** Runs one plugin's handler with a timeout. Never rejects: if the handler fails, the result contains the error. */
-export function runHandler(
+export async function runHandler(
   plugin: LoadedPlugin,
   phase: Phase,
   request: AdmissionRequest,
   { deadline, observer, scheduler }: ReviewScope,
 ): Promise<PluginResult> {
-  const hook = plugin[phase] as LoadedHook;
-  const { aroundHandler = callDirectly } = observer;
-  const handle = (context: ReviewContext) =>
-    aroundHandler({ plugin: plugin.name, phase, request, context }, (wrapped) => hook.handle(request, wrapped));
+  const turn = scheduler?.waitForTurn();
+  if (turn !== undefined) await turn;
 
-  return scheduler.schedule(plugin, request, async (call) => {
-    const startedAt = performance.now();
-    // A handler runs even if no time is left, because it may be able to deny the request without waiting.
-    const timeoutMs = Math.max(0, Math.min(plugin.timeoutMs, deadline - startedAt));
-    const timeoutAt = startedAt + timeoutMs;
-    const { context, findings, throwIfMisused, end } = createContext(plugin, hook, request, timeoutAt, observer);
-    let error: PluginError | undefined;
+  const startedAt = performance.now();
+  // A handler runs even if no time is left, because it may be able to deny the request without waiting.
+  const timeoutMs = Math.max(0, Math.min(plugin.timeoutMs, deadline - startedAt));
+  const timeoutAt = startedAt + timeoutMs;
+  const hook = plugin[phase] as LoadedHook;
+  const { context, findings, throwIfMisused, end } = createContext(plugin, hook, request, timeoutAt, observer);
+  const { aroundHandler } = observer;
+  const handle = () =>
+    adoptThenable(
+      aroundHandler === undefined
+        ? hook.handle(request, context)
+        : aroundHandler({ plugin: plugin.name, phase, request, context }, (wrapped) => hook.handle(request, wrapped)),
+    );
+
+  let error: PluginError | undefined;
+  try {
+    const sender = { user: request.userInfo.username, namespace: request.namespace };
+    const watched = scheduler?.watch(plugin, sender);
+    const call = { uid: request.uid, sender, watched };
+    let returned: unknown;
     try {
-      let returned = call.run(() => adoptThenable(handle(context)));
-      if (returned instanceof Promise) returned = await raceDeadline(returned, timeoutAt);
-      if (returned === TIMED_OUT) {
-        const timeoutError = createTimeoutError(plugin, timeoutMs);
-        call.timeOut(() => end(timeoutError));
-        throw timeoutError;
-      }
-      assertNoResult(returned, request, phase);
-      throwIfMisused();
-    } catch (cause) {
-      error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
+      returned = plugin.run(handle, call);
+    } finally {
+      scheduler?.track(watched, returned);
     }
-    end();
-    observer.handlerEnded?.(plugin, performance.now() - startedAt, request);
-    const { denials, warnings, annotations } = findings;
-    return { plugin, denials, warnings, annotations, changes: [], error };
-  });
+    if (returned instanceof Promise) returned = await raceDeadline(returned, timeoutAt);
+    if (returned === TIMED_OUT) {
+      const timeoutError = createTimeoutError(plugin, timeoutMs);
+      watched?.timedOut();
+      // The listeners of the handler's signal are plugin code, too.
+      plugin.run(() => end(timeoutError), call);
+      throw timeoutError;
+    }
+    assertNoResult(returned, request, phase);
+    throwIfMisused();
+  } catch (cause) {
+    error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
+  }
+  end();
+  observer.handlerEnded?.(plugin, performance.now() - startedAt, request);
+  const { denials, warnings, annotations } = findings;
+  return { plugin, denials, warnings, annotations, changes: [], error };
 }
 
 /** Converts a thenable, such as a database query, to a native promise, so that its `then` is called only once. */

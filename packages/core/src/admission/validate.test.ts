@@ -3,7 +3,6 @@ import { describe, it } from "mocha";
 import { createRecordingObserver, type Handler, loadPlugins, plugin, podRequest } from "../../test/reviews.ts";
 import { createLatch } from "../../test/servers.ts";
 import type { PluginResult } from "./plugin-result.ts";
-import { immediateScheduler } from "./review-scope.ts";
 import { validate } from "./validate.ts";
 
 async function run(handlers: Record<string, Handler>): Promise<readonly PluginResult[]> {
@@ -14,7 +13,6 @@ async function run(handlers: Record<string, Handler>): Promise<readonly PluginRe
   const results = await validate(await loadPlugins(plugins), request, {
     deadline: performance.now() + 60_000,
     observer,
-    scheduler: immediateScheduler,
   });
   expect(request).to.deep.equal(before);
   return results;
@@ -52,7 +50,6 @@ describe("validate(plugins, request, scope)", () => {
     const results = await validate(plugins, podRequest(), {
       deadline: performance.now() + 60_000,
       observer,
-      scheduler: immediateScheduler,
     });
     expect(results.map(({ error: pluginError }) => pluginError)).to.deep.equal([undefined, undefined]);
   });

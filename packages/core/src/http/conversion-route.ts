@@ -7,12 +7,12 @@ import { restoreDigits } from "../json/exact-integers.ts";
 import type { ConversionRequest, ConversionResponse, ConversionReview } from "../k8s/conversion-review.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { createThrottledErrorLog, type Logger } from "../logger.ts";
+import { createDurationHistogram, type Metrics } from "../metrics/server-metrics.ts";
 import { createCodeRunner } from "../runtime/code-runner.ts";
 import { formatCause } from "../runtime/format-cause.ts";
 import { getWatchdog } from "../watchdog/watchdog.ts";
 import type { Sender, WatchedCall } from "../watchdog-types.ts";
 import { type DecodedConversionReview, decodeConversionReview } from "./decode-review.ts";
-import { createDurationHistogram, type Metrics } from "./metrics.ts";
 import type { Route } from "./route-runner.ts";
 
 /** How long a batch of conversions runs before it yields to the event loop. */

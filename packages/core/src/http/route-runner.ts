@@ -4,8 +4,8 @@ import { BadRequestError } from "../errors.ts";
 import { createBudgets } from "../limits/budgets.ts";
 import { ConnectionPolicy } from "../limits/connection-policy.ts";
 import { createThrottledErrorLog, type Logger } from "../logger.ts";
+import type { Metrics } from "../metrics/server-metrics.ts";
 import { countBytes, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
-import type { Metrics } from "./metrics.ts";
 
 /** Turns the request bodies for one URL path into responses. See `admission-route.ts` and `conversion-route.ts`. */
 export interface Route {

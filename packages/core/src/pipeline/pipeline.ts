@@ -6,15 +6,14 @@ import type { DeclaredRead } from "../cluster/cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import { createThrottledErrorLog, type Logger, silentLogger } from "../logger.ts";
+import { composeLayers, type ServerLayerOptions } from "../layers/compose-layers.ts";
+import { type Logger, silentLogger } from "../logger.ts";
 import { createPluginMetrics } from "../metrics/plugin-metrics.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import { startControllers } from "../reconcile/manager.ts";
-import { revertPollution } from "../runtime/built-ins.ts";
 import { createCodeRunner } from "../runtime/code-runner.ts";
 import { describeError, formatCause } from "../runtime/format-cause.ts";
-import { watchReviewer } from "../watchdog/watch-reviewer.ts";
 import { getWatchdog, startWatchdog } from "../watchdog/watchdog.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -32,6 +31,8 @@ import { createReadiness } from "./readiness.ts";
 export interface Pipeline {
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. @internal */
   readonly reviewers: ReadonlyMap<string, Reviewer>;
+  /** Returns `reviewers` with the additional layers of a server, such as its metrics. @internal */
+  withServerLayers(server: ServerLayerOptions): ReadonlyMap<string, Reviewer>;
   /** The namespace of the connection in `cluster`. Undefined if the pipeline started without a connection. @internal */
   readonly namespace: string | undefined;
   /** RBAC rules that the plugins need. @internal */
@@ -154,7 +155,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   });
   // The watchdog starts after `setup`, which may block the event loop for a long time.
   const stopWatchdog = options.watchdog ? startWatchdog(log) : undefined;
-  const webhooks = mapPlugins(withState, withWatchdog);
+  const webhooks = mapPlugins(withState, attachWatchdog);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   addExceptionMetrics(registry, plugins);
   const controllers = startControllers(plugins, cluster.backend, { ...options, registry });
@@ -167,13 +168,12 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   const isConverted = (key: string) => convertedResources.includes(removeVersion(key));
   // A connection from the caller has a namespace even if no plugin needs it. A function may not have been called.
   const connection = typeof options.cluster === "function" ? cluster.backend?.connection : options.cluster;
+  const reviewers = createReviewers(webhooks, observer, cluster.backend?.connection, options.onVersionMismatch);
+  const isWatched = plugins.some(({ watchdog }) => watchdog !== undefined);
   let closing: Promise<void> | undefined;
   return {
-    reviewers: protectReviewers(
-      createReviewers(webhooks, observer, cluster.backend?.connection, options.onVersionMismatch),
-      plugins,
-      log,
-    ),
+    reviewers: composeLayers(reviewers, { log, isWatched }),
+    withServerLayers: (server) => composeLayers(reviewers, { log, isWatched, server }),
     namespace: connection?.namespace,
     registry,
     policyRules: getPolicyRules(plugins, hasCluster, needsNamespaceLabels(webhooks)),
@@ -213,30 +213,9 @@ function withCodeRunner(plugin: LoadedPlugin, observer: HandlerObserver): Loaded
   return { ...plugin, run, access: { ...plugin.access, reads } };
 }
 
-function withWatchdog(plugin: LoadedPlugin): LoadedPlugin {
+function attachWatchdog(plugin: LoadedPlugin): LoadedPlugin {
   const watchdog = getWatchdog(plugin.log);
   return { ...plugin, watchdog, openCluster: (scope) => plugin.openCluster({ watchdog, ...scope }) };
-}
-
-/** Protects reviews from plugins that block the event loop, or that pollute a prototype from a timer or a callback. */
-function protectReviewers(
-  reviewers: ReadonlyMap<string, Reviewer>,
-  plugins: readonly LoadedPlugin[],
-  log: Logger,
-): Map<string, Reviewer> {
-  const isWatched = plugins.some(({ watchdog }) => watchdog !== undefined);
-  const logError = createThrottledErrorLog(log);
-  const protect = (reviewer: Reviewer): Reviewer => {
-    const { endpoint, review } = isWatched ? watchReviewer(reviewer) : reviewer;
-    return {
-      endpoint,
-      review(request, options) {
-        revertPollution(logError);
-        return review(request, options);
-      },
-    };
-  };
-  return new Map([...reviewers].map(([path, reviewer]) => [path, protect(reviewer)]));
 }
 
 /** Adds a gauge with the expiry of each exception. Expired exceptions are left out. */

@@ -1,14 +1,13 @@
 import type { AddressInfo } from "node:net";
 import { type ConversionEndpoint, getDefaultConversionPath, toConversionEndpoint } from "../conversion/endpoint.ts";
-import { createAdmissionRoute, type ReviewHandler } from "../http/admission-route.ts";
+import { createAdmissionRoute } from "../http/admission-route.ts";
 import { createConversionRoutes } from "../http/conversion-route.ts";
-import { recordDenials } from "../http/denial-events.ts";
-import { createMetrics, type Metrics } from "../http/metrics.ts";
-import { createHandlerObserver, withMetricsAndLog } from "../http/metrics-and-log.ts";
 import { listenForMetrics } from "../http/metrics-listener.ts";
 import { REACHABILITY_PATH, reachabilityRoute } from "../http/reachability.ts";
 import type { Route } from "../http/route-runner.ts";
+import { createHandlerObserver } from "../layers/metrics-and-log.ts";
 import type { Logger } from "../logger.ts";
+import { createMetrics, type Metrics } from "../metrics/server-metrics.ts";
 import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";
 import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import { limitSelfTestLog } from "../self-test/limit-log.ts";
@@ -76,25 +75,21 @@ export async function startWebhooks(
   const sanityCheckTimer = options.watchdog
     ? setInterval(exitIfReviewsFail, SANITY_CHECK_INTERVAL_MS).unref()
     : undefined;
-  const around = options.events ? recordDenials(cluster.connection, log, aroundReview) : aroundReview;
-  const handlers = new Map<string, ReviewHandler>();
+  const connectForEvents = options.events ? cluster.connection : undefined;
+  const reviewers = pipeline.withServerLayers({ metrics, log, connectForEvents, aroundReview });
   const routes = new Map([
     [REACHABILITY_PATH, reachabilityRoute],
     ...createConversionRoutes(conversions, metrics, log),
   ]);
-  for (const [path, reviewer] of pipeline.reviewers) {
-    const handler = withMetricsAndLog(reviewer, metrics, log, around);
-    handlers.set(path, handler);
-    routes.set(path, createAdmissionRoute(handler));
-  }
+  for (const [path, { review }] of reviewers) routes.set(path, createAdmissionRoute(review));
   if (isSelfRegistering) addDefaultPaths(routes, endpoints, conversionEndpoints);
   const startedPlugins: StartedPlugins = {
     log,
     endpoints,
     async review(path, request) {
-      const handler = handlers.get(path);
-      if (handler === undefined) throw new RangeError(`there is no webhook at ${path}`);
-      return handler(request, {});
+      const reviewer = reviewers.get(path);
+      if (reviewer === undefined) throw new RangeError(`there is no webhook at ${path}`);
+      return reviewer.review(request);
     },
   };
   const closePlugins = async (): Promise<void> => {

@@ -101,7 +101,7 @@ export async function loadPlugin(
   });
 }
 
-/** Resolves the hooks of one phase, and joins them. Each handler is wrapped to skip its exempt users. */
+/** Resolves the hooks of one phase, and joins them. */
 function loadHooks(
   definition: AnyPluginDefinition,
   phase: Phase,
@@ -112,13 +112,17 @@ function loadHooks(
   const hooks = [declared ?? []].flat().map((hook, index) => {
     const path = Array.isArray(declared) ? `${phase}[${index}]` : phase;
     const { exemptUsernames: usernames, ...resolved } = resolveHook(path, hook, config, findings);
-    const handle: LoadedHook["handle"] = (request, context) =>
-      usernames.includes((request as AdmissionRequest).userInfo.username ?? "")
-        ? undefined
-        : hook.handle(request, context);
+    const handle = skipUsers(usernames, hook.handle.bind(hook));
     return { ...resolved, exemptions: [{ rules: resolved.rules, usernames }], handle };
   });
   return joinHooks(hooks);
+}
+
+/** Wraps a handler so that it isn't called for these users. */
+function skipUsers(usernames: readonly string[], handle: LoadedHook["handle"]): LoadedHook["handle"] {
+  if (usernames.length === 0) return handle;
+  return (request, context) =>
+    usernames.includes((request as AdmissionRequest).userInfo.username ?? "") ? undefined : handle(request, context);
 }
 
 /** Validates a plugin's configuration against its schema and its `checkConfig`, and freezes it. */

@@ -3,7 +3,7 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { getContainerStatus } from "./pod-client.ts";
 
 // These patterns select lines by their fields, so that only a few lines of a long log have to be parsed. The lines come
-// from packages/kubernetes/src/registration and packages/core/src/http/metrics-and-log.ts.
+// from packages/kubernetes/src/registration and packages/core/src/layers/metrics-and-log.ts.
 const REGISTRATION_LINES = /^\{.*"part":"registration".*"state":"(?:failed|waiting|registered|recovered)".*\}$/gm;
 const CONVERSION_LINES = /^\{.*"part":"registration".*"crd":.*"reason":.*\}$/gm;
 const OUTCOME_LINES = /^\{.*"phase":"(?:mutate|validate)".*"(?:denials|errors)":\[.*\}$/gm;

@@ -8,7 +8,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { silentLogger } from "../logger.ts";
 import { recordDenials } from "./denial-events.ts";
 
-describe("recordDenials(connect, log, around): AroundReview", () => {
+describe("recordDenials(connect, log)", () => {
   it("writes one Event about equal denials, for the workload that created the object", async () => {
     const events: object[] = [];
     const apply = async (_resource: string, event: object) => void events.push(event);
@@ -20,8 +20,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
     const denials = [{ plugin: "tags", message: "no tag" }];
     const outcome: Outcome = { ...ALLOWED, kind: "deny", denials };
     for (const overrides of [{ dryRun: true }, {}, {}]) {
-      const review = { endpoint: {} as never, headers: {}, request: { ...request, ...overrides } };
-      expect(await record(review, async () => outcome)).to.equal(outcome);
+      expect(await record(async () => outcome)({ ...request, ...overrides })).to.equal(outcome);
     }
     await settled();
     expect(events).to.have.length(1);
@@ -45,8 +44,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
       const record = recordDenials(async () => cluster, silentLogger);
       const denials = [{ plugin: "tags", message: "no tag" }];
       const request = { ...podRequest({ namespace: "shop" }), ...overrides };
-      const review = { endpoint: {} as never, headers: {}, request };
-      await record(review, async () => ({ ...ALLOWED, kind: "deny", denials }));
+      await record(async () => ({ ...ALLOWED, kind: "deny", denials }))(request);
       await settled();
       return events[0]?.involvedObject ?? {};
     }
@@ -146,8 +144,8 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
       { resource: { ...resource, version: long } },
       { operation: "UPDATE", oldObject: { metadata: { uid: long } } } as const,
     ]) {
-      const review = { endpoint: {} as never, headers: {}, request: { ...podRequest(), ...overrides } };
-      await record(review, async () => ({ ...ALLOWED, kind: "deny", denials: [{ plugin: "tags", message: "no" }] }));
+      const denials = [{ plugin: "tags", message: "no" }];
+      await record(async () => ({ ...ALLOWED, kind: "deny", denials }))({ ...podRequest(), ...overrides });
     }
     await settled();
     expect(events).to.have.length(0);

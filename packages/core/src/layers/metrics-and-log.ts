@@ -1,17 +1,16 @@
 import { ALLOWED, type Outcome } from "../admission/outcome.ts";
 import { type PluginError, toPluginError } from "../admission/plugin-error.ts";
 import type { HandlerObserver } from "../admission/review-scope.ts";
-import type { Reviewer } from "../admission/reviewer.ts";
+import type { ReviewHandler } from "../admission/reviewer.ts";
 import type { ErrorCode } from "../errors.ts";
 import { describePatch } from "../json/json-patch.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { formatWorkload } from "../k8s/workload.ts";
 import { createThrottledErrorLog, type Logger } from "../logger.ts";
+import type { Metrics } from "../metrics/server-metrics.ts";
 import { formatCause } from "../runtime/format-cause.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
-import type { ReviewHandler } from "./admission-route.ts";
-import type { Metrics } from "./metrics.ts";
 
 /**
  * A plugin is logged as slow if its review takes more than this many milliseconds. The API server also logs requests
@@ -21,29 +20,12 @@ const SLOW_MS = 500;
 
 const MAX_FIELD_LENGTH = 1_024;
 
-/**
- * Wraps the review of every admission request, for example to trace it. It must call `next` exactly once and return the
- * result.
- */
-export type AroundReview = (
-  review: {
-    readonly endpoint: WebhookEndpoint;
-    readonly request: AdmissionRequest;
-    /** The HTTP headers, such as `traceparent`, with lowercase names. Empty if the review didn't arrive over HTTP. */
-    readonly headers: Readonly<Record<string, string | string[] | undefined>>;
-  },
-  next: () => Promise<Outcome>,
-) => Promise<Outcome>;
-
-/**
- * Returns the `review` function of a reviewer, with metrics and a log line for each review. The optional function
- * `around` wraps each review, for example for tracing.
- */
+/** Wraps a review, to record its duration and result in the metrics and the log. */
 export function withMetricsAndLog(
-  { endpoint, review }: Reviewer,
+  next: ReviewHandler,
+  endpoint: WebhookEndpoint,
   metrics: Metrics,
   log: Logger,
-  around: AroundReview | undefined,
 ): ReviewHandler {
   const { name: webhook, phase } = endpoint;
   const observeDuration = (result: Outcome["kind"] | "change", milliseconds: number): void => {
@@ -55,16 +37,13 @@ export function withMetricsAndLog(
   }
   for (const plugin of endpoint.plugins) metrics.handlerDuration.zero({ webhook, plugin });
   const reviewLog = log.child({ webhook, phase });
-  return async (request, options, headers = {}) => {
+  return async (request, options) => {
     const startedAt = performance.now();
     let outcome: Outcome;
     try {
-      outcome =
-        around === undefined
-          ? await review(request, options)
-          : await around({ endpoint, request, headers }, () => review(request, options));
+      outcome = await next(request, options);
     } catch (error) {
-      // The error comes from `around`, because `review` never rejects.
+      // The error comes from `aroundReview`, because a reviewer never rejects.
       observeDuration("error", performance.now() - startedAt);
       throw error;
     }

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import type { PluginDenial } from "../admission/outcome.ts";
+import type { ReviewHandler } from "../admission/reviewer.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { findWorkload, type Workload } from "../k8s/workload.ts";
 import type { Logger } from "../logger.ts";
-import type { AroundReview } from "./metrics-and-log.ts";
 
 /** Maximum number of Events that a server writes within `WINDOW_MS`. */
 const MAX_EVENTS = 100;
@@ -26,19 +26,17 @@ interface DenialEvent extends KubernetesObject {
 }
 
 /**
- * Wraps reviews, and writes a Kubernetes Event about each denied request. The Event belongs to the denied object, or to
- * the workload whose Pods are denied. Equal denials share one Event, which is updated every ten minutes at most.
+ * Creates a layer that writes a Kubernetes Event about each denied request. The Event belongs to the denied object, or
+ * to the workload whose Pods are denied. Equal denials share one Event, which is updated every ten minutes at most.
  */
 export function recordDenials(
   connect: () => Promise<ClusterConnection>,
   log: Logger,
-  around: AroundReview = (_, next) => next(),
-): AroundReview {
+): (next: ReviewHandler) => ReviewHandler {
   // When this server last wrote each Event, in milliseconds since the epoch.
   const writtenAt = new Map<string, number>();
-  return async (review, next) => {
-    const outcome = await around(review, next);
-    const { request } = review;
+  return (next) => async (request, options) => {
+    const outcome = await next(request, options);
     // Ignore temporary denials, which the client retries.
     const denial = outcome.denials.find(({ retryAfterSeconds }) => retryAfterSeconds === undefined);
     if (denial === undefined || request.dryRun) return outcome;

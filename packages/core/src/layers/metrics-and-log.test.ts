@@ -6,11 +6,12 @@ import { createRecordingLogger, type Line } from "../../test/log-recorder.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import type { Outcome } from "../admission/outcome.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { createMetrics } from "../metrics/server-metrics.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { PluginEntry } from "../webhook/options.ts";
-import { createMetrics } from "./metrics.ts";
-import { type AroundReview, createHandlerObserver, withMetricsAndLog } from "./metrics-and-log.ts";
+import type { AroundReview } from "./compose-layers.ts";
+import { createHandlerObserver } from "./metrics-and-log.ts";
 
 const NAME = "pods.example.com";
 const UID = podRequest().uid;
@@ -36,11 +37,10 @@ async function setUp(
   }));
   const observer = createHandlerObserver(metrics);
   const pipeline = await createPipeline({ webhooks: { [NAME]: { plugins } }, log, observer });
-  const reviewer = pipeline.reviewers.get(`/${phase}/${NAME}`);
+  const reviewer = pipeline.withServerLayers({ metrics, log, aroundReview: around }).get(`/${phase}/${NAME}`);
   if (reviewer === undefined) throw new Error("no reviewer");
-  const reviewHandler = withMetricsAndLog(reviewer, metrics, log, around);
   return {
-    review: (fields, timeoutMs = 60_000) => reviewHandler(podRequest(fields), { timeoutMs }),
+    review: (fields, timeoutMs = 60_000) => reviewer.review(podRequest(fields), { timeoutMs }),
     lines: log.lines,
     written: log.written,
     metrics: () => metrics.registry.metrics(),
@@ -52,7 +52,7 @@ const broken = (): never => {
   throw new Error("password=hunter2");
 };
 
-describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () => {
+describe("withMetricsAndLog(next, endpoint, metrics, log): ReviewHandler", () => {
   it("logs an allowed request at the level debug", async () => {
     const { review, lines, written } = await setUp("mutate", { a: () => {} });
     await review();

@@ -1,0 +1,53 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { createRecordedCluster } from "../../test/recorded-cluster.ts";
+import { createReview } from "../../test/reviews.ts";
+import { useServers, WEBHOOK } from "../../test/servers.ts";
+import { definePlugin } from "../plugin/define-plugin.ts";
+
+const page = readFileSync(new URL("../../../../docs/architecture.md", import.meta.url), "utf8");
+const table = /^## Request lifecycle\n.*?(\|.*?)\n\n/ms.exec(page)?.[1] ?? "";
+const documentedFiles = table.match(/[\w-]+\/[\w-]+\.ts/g) ?? [];
+
+/** Returns the source files of core on the current stack, from the outermost to the innermost. */
+function listFilesOnStack(): string[] {
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = Infinity;
+  const { stack = "" } = new Error();
+  Error.stackTraceLimit = limit;
+  return (stack.match(/(?<=core\/src\/)[\w-]+\/[\w-]+\.ts/g) ?? []).toReversed();
+}
+
+describe("the request lifecycle in docs/architecture.md", () => {
+  const start = useServers();
+
+  for (const [phase, otherPhase] of [
+    ["mutate", "validate"],
+    ["validate", "mutate"],
+  ]) {
+    it(`lists the files between Koa and a ${phase} handler, in order`, async () => {
+      let outer: string[] = [];
+      let inner: string[] = [];
+      const hook = { on: { "v1/pods": ["CREATE"] }, exemptUsernames: ["nobody"] } as const;
+      const hooks = [
+        { ...hook, handle: () => void (inner = listFilesOnStack()) },
+        { ...hook, handle() {} },
+      ];
+      const server = await start([definePlugin({ name: "traced", [phase as "validate"]: hooks })()], {
+        watchdog: true,
+        events: true,
+        cluster: createRecordedCluster(),
+        // The watchdog starts the review in a new microtask, whose stack has only the callers that use `await`.
+        aroundReview(_, next) {
+          outer = listFilesOnStack();
+          return next();
+        },
+      });
+      await server.review(`/${phase}/${WEBHOOK}`, createReview());
+
+      const files = [...new Set([...outer, ...inner])];
+      expect(files).to.deep.equal(documentedFiles.filter((file) => file !== `admission/${otherPhase}.ts`));
+    });
+  }
+});

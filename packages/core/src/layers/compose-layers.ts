@@ -1,0 +1,72 @@
+/** The layers between a webhook's route and its plugins. `docs/architecture.md` describes the whole request path. */
+import type { Outcome } from "../admission/outcome.ts";
+import type { Reviewer, ReviewHandler } from "../admission/reviewer.ts";
+import type { ClusterConnection } from "../cluster/connection.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { createThrottledErrorLog, type Logger } from "../logger.ts";
+import type { Metrics } from "../metrics/server-metrics.ts";
+import { revertPollution } from "../runtime/built-ins.ts";
+import { withWatchdog } from "../watchdog/watch-review.ts";
+import type { WebhookEndpoint } from "../webhook/endpoint.ts";
+import { recordDenials } from "./denial-events.ts";
+import { withMetricsAndLog } from "./metrics-and-log.ts";
+
+/** Like a Koa middleware, a layer runs code before and after `next`. */
+type Layer = (next: ReviewHandler, endpoint: WebhookEndpoint) => ReviewHandler;
+
+/**
+ * Wraps the review of every admission request, for example to trace it. It must call `next` exactly once and return the
+ * result.
+ */
+export type AroundReview = (
+  review: {
+    readonly endpoint: WebhookEndpoint;
+    readonly request: AdmissionRequest;
+    /** The HTTP headers, such as `traceparent`, with lowercase names. Empty if the review didn't arrive over HTTP. */
+    readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+  },
+  next: () => Promise<Outcome>,
+) => Promise<Outcome>;
+
+/** What a server adds to its reviews. Tests, the CLI and the self-test run without these layers. @internal */
+export interface ServerLayerOptions {
+  readonly metrics: Metrics;
+  readonly log: Logger;
+  /** Connects to the cluster, if denials are to be recorded as Events. */
+  readonly connectForEvents?: (() => Promise<ClusterConnection>) | undefined;
+  readonly aroundReview?: AroundReview | undefined;
+}
+
+/** Wraps each reviewer in the layers that apply. */
+export function composeLayers(
+  reviewers: ReadonlyMap<string, Reviewer>,
+  { log, isWatched, server }: { log: Logger; isWatched: boolean; server?: ServerLayerOptions },
+): Map<string, Reviewer> {
+  // A request passes through the layers in this order.
+  const layers: Layer[] = [];
+  if (server) layers.push((next, endpoint) => withMetricsAndLog(next, endpoint, server.metrics, server.log));
+  if (server?.connectForEvents) layers.push(recordDenials(server.connectForEvents, server.log));
+  if (server?.aroundReview) layers.push(callAroundReview(server.aroundReview));
+  layers.push(revertPollutionFirst(log));
+  if (isWatched) layers.push(withWatchdog);
+
+  const wrap = ({ endpoint, review }: Reviewer): Reviewer => ({
+    endpoint,
+    review: layers.reduceRight((next, layer) => layer(next, endpoint), review),
+  });
+  return new Map([...reviewers].map(([path, reviewer]) => [path, wrap(reviewer)]));
+}
+
+function callAroundReview(aroundReview: AroundReview): Layer {
+  return (next, endpoint) => (request, options) =>
+    aroundReview({ endpoint, request, headers: options?.headers ?? {} }, () => next(request, options));
+}
+
+/** Protects a review from a plugin that has polluted a prototype in a timer or a callback. */
+function revertPollutionFirst(log: Logger): Layer {
+  const logError = createThrottledErrorLog(log);
+  return (next) => (request, options) => {
+    revertPollution(logError);
+    return next(request, options);
+  };
+}
