@@ -1,16 +1,22 @@
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import type { LogLevel } from "../logger.ts";
 import { createLogger, formatLine } from "./create-logger.ts";
 
-/** Runs `code` in a process in which `log` is a logger of this level, and returns the lines on standard output. */
-async function captureLog(level: LogLevel, code: string): Promise<Record<string, unknown>[]> {
+/** Returns Node's arguments for a process that runs `code`, in which `log` is a logger of this level. */
+function toArguments(level: LogLevel, code: string): string[] {
   const script = `import { createLogger } from ${JSON.stringify(new URL("./create-logger.ts", import.meta.url).href)};
     const log = createLogger(${JSON.stringify(level)});
     ${code}`;
-  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script]);
+  return ["--input-type=module", "-e", script];
+}
+
+/** Runs `code` in a process, and returns the lines on standard output. */
+async function captureLog(level: LogLevel, code: string): Promise<Record<string, unknown>[]> {
+  const { stdout } = await promisify(execFile)(process.execPath, toArguments(level, code));
   const texts = stdout.split("\n").filter((line) => line !== "");
   return texts.map((line) => JSON.parse(line) as Record<string, unknown>);
 }
@@ -23,6 +29,17 @@ describe("createLogger(level): Logger", () => {
     expect(lines.map(({ m }) => m)).to.deep.equal(["warn", "error"]);
     expect(lines[0]?.["msg"]).to.equal("line");
     expect(new Date(lines[0]?.["time"] as string).getTime()).to.be.above(Date.now() - 600_000);
+  });
+
+  it("writes a line without waiting for a timer or for more lines", async () => {
+    const blockForever = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)";
+    const child = spawn(process.execPath, toArguments("info", `log.info("first"); ${blockForever}`));
+    try {
+      const [line] = await once(child.stdout, "data", { signal: AbortSignal.timeout(15_000) });
+      expect(String(line)).to.include('"msg":"first"');
+    } finally {
+      child.kill("SIGKILL");
+    }
   });
 
   it("reports its level and those above as enabled", () => {

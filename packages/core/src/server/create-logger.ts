@@ -25,9 +25,8 @@ export function createLogger(level: LogLevel = "info"): Logger {
       error instanceof Error ? removeDomConstants(pino.stdSerializers.err(error)) : error,
   };
   const options = { level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers };
-  // Buffer the lines, because each write costs a tenth of a small review's CPU time.
-  const buffering = { minLength: 4_096, periodicFlush: 100 };
-  if (!process.stdout.isTTY) return pino(options, pino.destination({ dest: 1, ...buffering }));
+  // Write asynchronously, so that a log collector that stops reading doesn't block reviews.
+  if (!process.stdout.isTTY) return pino(options, pino.destination({ dest: 1, sync: false }));
   return pino(options, { write: (line) => void process.stdout.write(formatLine(line)) });
 }
 

@@ -49,7 +49,7 @@ export function useProcesses() {
     return {
       child,
       exited: once(child, "exit"),
-      /** Shuts the process down, and returns its complete output. While a server runs, its logger buffers lines. */
+      /** Shuts the process down, and returns its complete output. While a server runs, lines can be in transit. */
       async stopAndReadOutput(): Promise<string> {
         const closed = once(child, "close");
         expect(child.kill("SIGTERM"), `the process is still running. Its output:\n${output}`).to.equal(true);

@@ -86,7 +86,7 @@ describe("gatewright status", () => {
       await plane.request(`${here}/pods`, { body: { metadata: { name }, spec } });
     }
     await plane.request(`${here}/secrets`, { body: { metadata: { name: "a" } } });
-    // The server buffers its log for up to 100 ms.
+    // The server writes its log asynchronously.
     const isLogged = () => running?.replicas[0]?.getLog().includes('"errors":[');
     await waitUntil(isLogged, { what: "the last request in the server's log" });
     const { code, lines } = await status();
