@@ -62,7 +62,7 @@ async function spawnServer({ options = "", plugin = "", before = "", after = "" 
   return made;
 }
 
-const waitUntilStarted = ({ out }: Child) => until("the server has started", () => out().includes("started\n"));
+const waitUntilStarted = ({ out }: Child) => until("the server has started", () => /^started$/m.test(out()));
 
 /** Calls `/readyz` of a server, which calls the plugin's `ready`. */
 async function callReadyz({ out }: Child): Promise<number> {
