@@ -38,7 +38,7 @@ export interface HttpHandler {
 
 /** Creates the functions that handle HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
-  const { routes, findFallback, isDraining, log, middleware = [] } = options;
+  const { routes, findFallback, isDraining, sanityCheck, log, middleware = [] } = options;
   const runner = new RouteRunner(options);
   const reviewRouter = new Router({ sensitive: true, strict: true });
   for (const [path, route] of routes) reviewRouter.all(path, (ctx) => runner.run(ctx, route));
@@ -47,6 +47,8 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const logUnknownPath = createThrottledErrorLog(log, "warn");
   const app = new Koa();
   app.on("error", (error: Error & { expose?: boolean }, { req }: Context) => {
+    // A review can also fail while Koa serializes its response.
+    sanityCheck?.();
     // Don't log client errors and disconnects, which Koa also reports here.
     if (error.expose !== true && error !== req.socket.errored) log.error({ err: error }, "internal error");
   });
@@ -90,10 +92,11 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   };
 }
 
-function createProbeRouter({ notReady, deadlocked, log }: HttpHandlerOptions): Router {
+function createProbeRouter({ notReady, deadlocked, sanityCheck, log }: HttpHandlerOptions): Router {
   const logError = createThrottledErrorLog(log);
   return new Router()
     .get("/healthz", (ctx) => {
+      sanityCheck?.();
       const plugins = deadlocked();
       if (plugins.length === 0) {
         ctx.status = 200;

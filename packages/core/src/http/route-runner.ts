@@ -38,6 +38,8 @@ export interface RouteRunnerOptions {
   isDraining(): boolean;
   /** @throws BadRequestError if the client may not send reviews to this path */
   authorize(request: IncomingMessage, path: string): void;
+  /** Exits the process if no review can succeed. Runs after a failed review, and on a liveness probe. @default none */
+  sanityCheck?: (() => void) | undefined;
   log: Logger;
   metrics: Pick<Metrics, "badRequests">;
 }
@@ -77,6 +79,8 @@ export class RouteRunner {
       response = await this.#readAndHandle(ctx, route);
     } catch (error) {
       response = this.#handleError(error);
+    } finally {
+      if (response?.status !== 200) this.#options.sanityCheck?.();
     }
     // Koa has already responded if a middleware didn't await `next()`.
     if (ctx.res.headersSent) return;

@@ -150,7 +150,7 @@ class ServerLifecycle {
   }
 
   #createHandler(certificate: ServedCertificate): HttpHandler {
-    const { log, metrics, pipeline, routes, unready } = this.#webhooks;
+    const { log, metrics, pipeline, routes, sanityCheck, unready } = this.#webhooks;
     const selfTest = new SelfTest(pipeline.reviewers, log);
     const getRemovedHandler = createRemovedWebhookHandlers(metrics, log);
     return createHttpHandler({
@@ -167,6 +167,7 @@ class ServerLifecycle {
       },
       isDraining: this.#shutdown.isDraining,
       deadlocked: pipeline.deadlocked,
+      sanityCheck,
       authorize: this.#createAuthorizer(selfTest),
       notReady: createReadinessCheck({
         certificate,

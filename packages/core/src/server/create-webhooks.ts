@@ -80,7 +80,7 @@ export function createDedicatedWebhooks(
 
 async function startEmbeddedWebhooks(options: ServerOptions, startOptions: StartOptions): Promise<Webhooks> {
   const webhooks = await startWebhooks(options, startOptions);
-  const { log, metrics, pipeline, routes, unready } = webhooks;
+  const { log, metrics, pipeline, routes, sanityCheck, unready } = webhooks;
   let isClosed = false;
   const handler = createHttpHandler({
     routes,
@@ -89,6 +89,7 @@ async function startEmbeddedWebhooks(options: ServerOptions, startOptions: Start
     maxRequestBytes: options.maxRequestBytes,
     notReady: unready,
     deadlocked: pipeline.deadlocked,
+    sanityCheck,
     isDraining: () => isClosed,
     authorize() {
       if (isClosed) throw new BadRequestError(503, "the webhooks are closed");

@@ -13,12 +13,10 @@ import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import { limitSelfTestLog } from "../self-test/limit-log.ts";
 import { getDefaultPath, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { createLogger } from "./create-logger.ts";
-import { exitIfReviewsFail } from "./exit-if-reviews-fail.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
+import { createSanityCheck } from "./sanity-check.ts";
 import { closeNow } from "./shutdown.ts";
 import { validateOptions } from "./validate-options.ts";
-
-const SANITY_CHECK_INTERVAL_MS = 1_000;
 
 /** The running plugins, and the functions that review the requests of each webhook. */
 export interface StartedWebhooks extends StartedPlugins {
@@ -29,6 +27,8 @@ export interface StartedWebhooks extends StartedPlugins {
   readonly conversions: readonly ConversionEndpoint[];
   /** The routes of admission webhooks and conversions by their URL paths. */
   readonly routes: ReadonlyMap<string, Route>;
+  /** Undefined without the watchdog, the only other part that may exit the process. */
+  readonly sanityCheck: (() => void) | undefined;
   /** Returns the plugins that are not ready, as `plugin quota`. */
   unready(): Promise<string[]>;
   close(): Promise<void>;
@@ -71,10 +71,6 @@ export async function startWebhooks(
   const endpoints = [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint);
   const conversionEndpoints = conversions.map(toConversionEndpoint);
   if (!isSelfRegistering) warnAboutSplitWebhooks(endpoints, log);
-  // This check can exit the process, so it only runs with a watchdog, which may do the same.
-  const sanityCheckTimer = options.watchdog
-    ? setInterval(exitIfReviewsFail, SANITY_CHECK_INTERVAL_MS).unref()
-    : undefined;
   const connectForEvents = options.events ? cluster.connection : undefined;
   const reviewers = pipeline.withServerLayers({ metrics, log, connectForEvents, aroundReview });
   const routes = new Map([
@@ -93,7 +89,6 @@ export async function startWebhooks(
     },
   };
   const closePlugins = async (): Promise<void> => {
-    clearInterval(sanityCheckTimer);
     await pipeline.close();
     await cluster.close();
   };
@@ -108,6 +103,7 @@ export async function startWebhooks(
     pipeline,
     conversions: conversionEndpoints,
     routes,
+    sanityCheck: options.watchdog ? createSanityCheck() : undefined,
     unready: async () => (await pipeline.unready()).map((name) => `plugin ${name}`),
     async close() {
       try {

@@ -25,6 +25,9 @@ const IDLE_THREAD_MS = 5_000;
 const PINO_LEVELS = { warn: 40, error: 50 };
 const STDERR_FD = 2;
 
+// Keep our own reference, because a plugin that has overwritten this function is one reason to exit.
+const { stringify } = JSON;
+
 const BLOCKED_MESSAGE =
   "plugin code blocked the event loop; check it for infinite loops and catastrophic backtracking (ReDoS)";
 const DISABLED_MESSAGE = "the watchdog is disabled, so nothing terminates a plugin that blocks the event loop";
@@ -157,5 +160,5 @@ export function exitProcess(fields: object, reason: string): never {
 
 /** Writes a line in pino's format to standard error. The logger itself can be silent, asynchronous or interrupted. */
 function writeLog(level: number, fields: object, msg: string): void {
-  writeSync(STDERR_FD, `${JSON.stringify({ level, time: new Date(), ...fields, msg })}\n`);
+  writeSync(STDERR_FD, `${stringify({ level, time: new Date(), ...fields, msg })}\n`);
 }

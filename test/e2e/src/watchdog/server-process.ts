@@ -156,7 +156,8 @@ const actions: Record<string, Action> = {
     debugger;
   },
   // Break a built-in function that every review needs.
-  damage: () => Object.assign(JSON, { parse: "a" }),
+  damage: () => void Object.assign(JSON, { parse: "a" }),
+  damageEncoding: () => void Object.assign(JSON, { stringify: "a" }),
   wait: () => delay(500).then(() => delay(10)),
   deny: ({ deny }) => deny("no"),
 };

@@ -267,11 +267,31 @@ describe("the watchdog", () => {
     });
   }
 
-  it("exits if a plugin has damaged a built-in object that every review needs", async () => {
-    const { send, exited, waitForOutput } = await startServer();
-    await send("guilty", "damage").catch(() => {});
-    expect(await exited).to.not.include(0);
-    await waitForOutput(/all reviews are failing because a plugin has modified a built-in object/);
+  describe("if a plugin has damaged a built-in object that every review needs", () => {
+    const EXITS = /all reviews are failing because a plugin has modified a built-in object/;
+
+    it("exits after a failed review", async () => {
+      const { send, exited, waitForOutput } = await startServer();
+      await send("guilty", "damage");
+      await send("innocent", "").catch(() => {});
+      expect(await exited).to.deep.equal([1, null]);
+      await waitForOutput(EXITS);
+    });
+
+    it("exits on the next liveness probe", async () => {
+      const { send, probe, exited, waitForOutput } = await startServer();
+      await send("guilty", "damage");
+      await probe().catch(() => {});
+      expect(await exited).to.deep.equal([1, null]);
+      await waitForOutput(EXITS);
+    });
+
+    it("exits if it can't serialize a response", async () => {
+      const { send, exited, waitForOutput } = await startServer();
+      await send("guilty", "damageEncoding").catch(() => {});
+      expect(await exited).to.deep.equal([1, null]);
+      await waitForOutput(EXITS);
+    });
   });
 
   it("only logs code that blocks outside of a handler", async () => {

@@ -24,11 +24,24 @@ const SAMPLE_REVIEW = JSON.stringify({
   }),
 });
 
+const MIN_INTERVAL_MS = 1_000;
+
+/** Returns a function that calls `exitIfReviewsFail`, at most once a second, because any client can trigger it. */
+export function createSanityCheck(): () => void {
+  let nextCheckAt = 0;
+  return () => {
+    const now = performance.now();
+    if (now < nextCheckAt) return;
+    nextCheckAt = now + MIN_INTERVAL_MS;
+    exitIfReviewsFail();
+  };
+}
+
 /**
  * Reviews a fixed sample without plugins, and exits if that fails, which means that a JavaScript built-in is corrupted.
  * We can't rely on failures of real requests for this, because a client could provoke those.
  */
-export function exitIfReviewsFail(): void {
+function exitIfReviewsFail(): void {
   try {
     // Revert what can be reverted first, so that only permanent damage makes the process exit.
     restoreBuiltIns();
