@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
@@ -10,13 +10,14 @@ import { type GatewrightProcess, startGatewright } from "../test/serve-process.t
 import { createTestTerminal } from "../test/test-terminal.ts";
 import { runGatewright } from "./run-gatewright.ts";
 
-// This folder is in the package, so that plugins are found as in a user's project.
-const TEST_FOLDER = fileURLToPath(new URL("../test/", import.meta.url));
+// This folder is in the package, so that plugins are found as in a user's project. Git ignores any leftovers.
+const TEST_FOLDER = fileURLToPath(new URL("../.cache/", import.meta.url));
 
 describe("gatewright serve", () => {
   let cwd: string;
   let started: GatewrightProcess | undefined;
   beforeEach(async () => {
+    await mkdir(TEST_FOLDER, { recursive: true });
     cwd = await mkdtemp(join(TEST_FOLDER, "serve-"));
   });
   afterEach(async () => {

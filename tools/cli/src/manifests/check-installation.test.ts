@@ -7,8 +7,8 @@ import { parseAllDocuments } from "yaml";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
-// This folder is in the package, so that plugins in the package's node_modules are found.
-const TEST_FOLDER = fileURLToPath(new URL("../../test/", import.meta.url));
+// This folder is in the package, so that plugins in the package's node_modules are found. Git ignores any leftovers.
+const TEST_FOLDER = fileURLToPath(new URL("../../.cache/", import.meta.url));
 
 const WEBHOOKS = '\nwebhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } }\n';
 const TLS = "tls: { files: { cert: /etc/files/tls.crt, key: /etc/files/tls.key } }\n";
@@ -17,6 +17,7 @@ const VOLUMES = "volumes: [{ secret: files, path: /etc/files }]";
 describe("validation in gatewright manifests", () => {
   let cwd: string;
   beforeEach(async () => {
+    await mkdir(TEST_FOLDER, { recursive: true });
     cwd = await mkdtemp(join(TEST_FOLDER, "check-"));
   });
   afterEach(() => rm(cwd, { recursive: true }));
