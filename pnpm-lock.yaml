@@ -179,6 +179,171 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
+  extras/inspector:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@koa/router':
+        specifier: ^15.7.0
+        version: 15.7.0(koa@3.3.0)(supports-color@8.1.1)
+      koa:
+        specifier: ^3.3.0
+        version: 3.3.0
+      raw-body:
+        specifier: ^3.0.2
+        version: 3.0.2
+    devDependencies:
+      '@codemirror/view':
+        specifier: 6.44.3
+        version: 6.44.3
+      '@gatewright/ui':
+        specifier: workspace:*
+        version: link:../ui
+      '@sparticuz/chromium':
+        specifier: 158.0.1
+        version: 158.0.1
+      '@types/koa':
+        specifier: 3.0.3
+        version: 3.0.3
+      axe-core:
+        specifier: 4.14.1
+        version: 4.14.1
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+
+  extras/opentelemetry:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@opentelemetry/api':
+        specifier: ^1.10.0
+        version: 1.10.0
+      '@opentelemetry/core':
+        specifier: ^3.1.2
+        version: 3.2.0(@opentelemetry/api@1.10.0)
+      '@opentelemetry/resources':
+        specifier: ^3.1.2
+        version: 3.2.0(@opentelemetry/api@1.10.0)
+      '@opentelemetry/sdk-node':
+        specifier: ^0.302.0
+        version: 0.302.0(@opentelemetry/api@1.10.0)(supports-color@8.1.1)
+    devDependencies:
+      '@gatewright/kubernetes':
+        specifier: workspace:*
+        version: link:../../packages/kubernetes
+      '@gatewright/server':
+        specifier: workspace:*
+        version: link:../../packages/server
+      '@grpc/grpc-js':
+        specifier: 1.14.3
+        version: 1.14.3
+      '@opentelemetry/context-async-hooks':
+        specifier: 3.1.2
+        version: 3.1.2(@opentelemetry/api@1.10.0)
+      '@opentelemetry/otlp-proto-exporter-base':
+        specifier: 0.51.1
+        version: 0.51.1(@opentelemetry/api@1.10.0)
+      '@opentelemetry/sdk-trace':
+        specifier: 3.1.2
+        version: 3.1.2(@opentelemetry/api@1.10.0)
+
+  extras/plugin-image-signatures:
+    dependencies:
+      '@sigstore/bundle':
+        specifier: ^5.0.1
+        version: 5.0.1
+      '@sigstore/protobuf-specs':
+        specifier: ^0.5.2
+        version: 0.5.2
+      '@sigstore/tuf':
+        specifier: ^5.0.2
+        version: 5.0.2(supports-color@8.1.1)
+      '@sigstore/verify':
+        specifier: ^4.1.5
+        version: 4.1.5
+      lru-cache:
+        specifier: ^11.2.0
+        version: 11.5.3
+      undici:
+        specifier: ^8.12.4
+        version: 8.12.4
+    devDependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../../packages/kubernetes
+      '@gatewright/policies':
+        specifier: workspace:^
+        version: link:../policies
+      '@gatewright/test-helpers':
+        specifier: workspace:*
+        version: link:../../test/helpers
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      '@sigstore/mock':
+        specifier: 0.13.0
+        version: 0.13.0(supports-color@8.1.1)
+
+  extras/policies:
+    devDependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@gatewright/test-helpers':
+        specifier: workspace:*
+        version: link:../../test/helpers
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
+  extras/ui:
+    dependencies:
+      '@codemirror/lang-yaml':
+        specifier: 6.1.3
+        version: 6.1.3
+      '@codemirror/language':
+        specifier: 6.13.1
+        version: 6.13.1
+      '@codemirror/view':
+        specifier: 6.44.3
+        version: 6.44.3
+      '@lezer/highlight':
+        specifier: 1.2.5
+        version: 1.2.5
+      codemirror:
+        specifier: 6.0.2
+        version: 6.0.2
+      diff:
+        specifier: 9.0.0
+        version: 9.0.0
+      immutable-json-patch:
+        specifier: 6.0.3
+        version: 6.0.3
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
   packages/core:
     dependencies:
       '@gatewright/kubernetes-types':
@@ -246,86 +411,6 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
-  tools/image:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:^
-        version: link:../../packages/core
-      '@gatewright/inspector':
-        specifier: workspace:^
-        version: link:../../extras/inspector
-      '@gatewright/kubernetes':
-        specifier: workspace:^
-        version: link:../../packages/kubernetes
-      '@gatewright/opentelemetry':
-        specifier: workspace:^
-        version: link:../../extras/opentelemetry
-      '@gatewright/plugin-etcd-leader-guard':
-        specifier: workspace:^
-        version: link:../../packages/plugin-etcd-leader-guard
-      '@gatewright/plugin-image-signatures':
-        specifier: workspace:^
-        version: link:../../extras/plugin-image-signatures
-      '@gatewright/plugin-namespace-quota':
-        specifier: workspace:^
-        version: link:../../packages/plugin-namespace-quota
-      '@gatewright/plugin-namespace-tenancy':
-        specifier: workspace:^
-        version: link:../../packages/plugin-namespace-tenancy
-      '@gatewright/plugin-run-as-nonroot':
-        specifier: workspace:^
-        version: link:../../packages/plugin-run-as-nonroot
-      '@gatewright/server':
-        specifier: workspace:^
-        version: link:../../packages/server
-    devDependencies:
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
-
-  extras/inspector:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../../packages/core
-      '@koa/router':
-        specifier: ^15.7.0
-        version: 15.7.0(koa@3.3.0)(supports-color@8.1.1)
-      koa:
-        specifier: ^3.3.0
-        version: 3.3.0
-      raw-body:
-        specifier: ^3.0.2
-        version: 3.0.2
-    devDependencies:
-      '@codemirror/view':
-        specifier: 6.44.3
-        version: 6.44.3
-      '@gatewright/ui':
-        specifier: workspace:*
-        version: link:../ui
-      '@sparticuz/chromium':
-        specifier: 158.0.1
-        version: 158.0.1
-      '@types/koa':
-        specifier: 3.0.3
-        version: 3.0.3
-      axe-core:
-        specifier: 4.14.1
-        version: 4.14.1
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
-      playwright-core:
-        specifier: 1.66.1
-        version: 1.66.1
-      preact:
-        specifier: 11.3.0
-        version: 11.3.0
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
-
   packages/kubernetes:
     dependencies:
       '@kubernetes/client-node':
@@ -347,43 +432,6 @@ importers:
 
   packages/kubernetes-types: {}
 
-  extras/opentelemetry:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../../packages/core
-      '@opentelemetry/api':
-        specifier: ^1.10.0
-        version: 1.10.0
-      '@opentelemetry/core':
-        specifier: ^3.1.2
-        version: 3.2.0(@opentelemetry/api@1.10.0)
-      '@opentelemetry/resources':
-        specifier: ^3.1.2
-        version: 3.2.0(@opentelemetry/api@1.10.0)
-      '@opentelemetry/sdk-node':
-        specifier: ^0.302.0
-        version: 0.302.0(@opentelemetry/api@1.10.0)(supports-color@8.1.1)
-    devDependencies:
-      '@gatewright/kubernetes':
-        specifier: workspace:*
-        version: link:../../packages/kubernetes
-      '@gatewright/server':
-        specifier: workspace:*
-        version: link:../../packages/server
-      '@grpc/grpc-js':
-        specifier: 1.14.3
-        version: 1.14.3
-      '@opentelemetry/context-async-hooks':
-        specifier: 3.1.2
-        version: 3.1.2(@opentelemetry/api@1.10.0)
-      '@opentelemetry/otlp-proto-exporter-base':
-        specifier: 0.51.1
-        version: 0.51.1(@opentelemetry/api@1.10.0)
-      '@opentelemetry/sdk-trace':
-        specifier: 3.1.2
-        version: 3.1.2(@opentelemetry/api@1.10.0)
-
   packages/plugin-etcd-leader-guard:
     dependencies:
       '@grpc/grpc-js':
@@ -402,46 +450,6 @@ importers:
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../testing
-
-  extras/plugin-image-signatures:
-    dependencies:
-      '@sigstore/bundle':
-        specifier: ^5.0.1
-        version: 5.0.1
-      '@sigstore/protobuf-specs':
-        specifier: ^0.5.2
-        version: 0.5.2
-      '@sigstore/tuf':
-        specifier: ^5.0.2
-        version: 5.0.2(supports-color@8.1.1)
-      '@sigstore/verify':
-        specifier: ^4.1.5
-        version: 4.1.5
-      lru-cache:
-        specifier: ^11.2.0
-        version: 11.5.3
-      undici:
-        specifier: ^8.12.4
-        version: 8.12.4
-    devDependencies:
-      '@gatewright/core':
-        specifier: workspace:^
-        version: link:../../packages/core
-      '@gatewright/kubernetes':
-        specifier: workspace:^
-        version: link:../../packages/kubernetes
-      '@gatewright/policies':
-        specifier: workspace:^
-        version: link:../policies
-      '@gatewright/test-helpers':
-        specifier: workspace:*
-        version: link:../../test/helpers
-      '@gatewright/testing':
-        specifier: workspace:^
-        version: link:../../packages/testing
-      '@sigstore/mock':
-        specifier: 0.13.0
-        version: 0.13.0(supports-color@8.1.1)
 
   packages/plugin-namespace-quota:
     devDependencies:
@@ -473,21 +481,6 @@ importers:
         specifier: workspace:^
         version: link:../testing
 
-  extras/policies:
-    devDependencies:
-      '@gatewright/core':
-        specifier: workspace:^
-        version: link:../../packages/core
-      '@gatewright/test-helpers':
-        specifier: workspace:*
-        version: link:../../test/helpers
-      '@gatewright/testing':
-        specifier: workspace:^
-        version: link:../../packages/testing
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
-
   packages/server:
     dependencies:
       '@gatewright/core':
@@ -496,9 +489,6 @@ importers:
       '@gatewright/kubernetes':
         specifier: workspace:*
         version: link:../kubernetes
-      '@gatewright/policies':
-        specifier: workspace:*
-        version: link:../../extras/policies
       fast-json-patch:
         specifier: ^3.1.1
         version: 3.1.1
@@ -527,6 +517,9 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:*
         version: link:../plugin-run-as-nonroot
+      '@gatewright/policies':
+        specifier: workspace:*
+        version: link:../../extras/policies
       '@gatewright/testing':
         specifier: workspace:*
         version: link:../testing
@@ -573,36 +566,6 @@ importers:
       vitest:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.16)(yaml@2.9.1))
-
-  extras/ui:
-    dependencies:
-      '@codemirror/lang-yaml':
-        specifier: 6.1.3
-        version: 6.1.3
-      '@codemirror/language':
-        specifier: 6.13.1
-        version: 6.13.1
-      '@codemirror/view':
-        specifier: 6.44.3
-        version: 6.44.3
-      '@lezer/highlight':
-        specifier: 1.2.5
-        version: 1.2.5
-      codemirror:
-        specifier: 6.0.2
-        version: 6.0.2
-      diff:
-        specifier: 9.0.0
-        version: 9.0.0
-      immutable-json-patch:
-        specifier: 6.0.3
-        version: 6.0.3
-      preact:
-        specifier: 11.3.0
-        version: 11.3.0
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   test/bench:
     dependencies:
@@ -867,6 +830,46 @@ importers:
       '@gatewright/testing':
         specifier: workspace:*
         version: link:../../packages/testing
+
+  tools/image:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@gatewright/inspector':
+        specifier: workspace:^
+        version: link:../../extras/inspector
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../../packages/kubernetes
+      '@gatewright/opentelemetry':
+        specifier: workspace:^
+        version: link:../../extras/opentelemetry
+      '@gatewright/plugin-etcd-leader-guard':
+        specifier: workspace:^
+        version: link:../../packages/plugin-etcd-leader-guard
+      '@gatewright/plugin-image-signatures':
+        specifier: workspace:^
+        version: link:../../extras/plugin-image-signatures
+      '@gatewright/plugin-namespace-quota':
+        specifier: workspace:^
+        version: link:../../packages/plugin-namespace-quota
+      '@gatewright/plugin-namespace-tenancy':
+        specifier: workspace:^
+        version: link:../../packages/plugin-namespace-tenancy
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:^
+        version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/policies':
+        specifier: workspace:^
+        version: link:../../extras/policies
+      '@gatewright/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+    devDependencies:
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
 
   tools/playground:
     dependencies:

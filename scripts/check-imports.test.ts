@@ -8,7 +8,8 @@ import { checkImports, type Violation } from "./check-imports.ts";
 const PACKAGES = {
   "packages/core": { name: "core", exports: { ".": "./dist/index.js", "./tls": "./dist/tls.js" } },
   "packages/plugin-a": { name: "plugin-a", dependencies: { core: "*" } },
-  "packages/server": { name: "server", exports: "./dist/index.js" },
+  "packages/server": { name: "server", exports: "./dist/index.js", devDependencies: { policies: "*" } },
+  "extras/policies": { name: "policies", exports: "./dist/index.js", peerDependencies: { core: "*" } },
   "tools/cli": { name: "cli", exports: "./dist/index.js", dependencies: { core: "*" } },
 };
 
@@ -19,6 +20,9 @@ const VALID = {
   "packages/core/src/http/app.ts": "",
   "packages/core/test/fixture.ts": "",
   "packages/server/dist/index.js": "",
+  "packages/server/package.json": JSON.stringify(PACKAGES["packages/server"]),
+  "packages/server/src/extra.test.ts": 'import "policies";',
+  "extras/policies/dist/index.js": "",
   "packages/plugin-a/src/index.ts": 'import "core";',
   "tools/cli/dist/index.js": "",
   "tools/cli/node_modules/library/package.json": "{}",
@@ -73,6 +77,18 @@ const CASES: [string, string, Record<string, string>][] = [
     "a tool in the test of a package, also in `await using`",
     "no-tool-in-a-package",
     { "packages/server/src/a.test.ts": 'async function run() { await using cli = await import("cli"); }' },
+  ],
+  ["a tool in an extra", "no-tool-in-a-package", { "extras/policies/src/a.test.ts": 'import "cli";' }],
+  ["an extra in the framework", "no-extra-in-the-framework", { "packages/server/src/extra.ts": 'import "policies";' }],
+  ...["dependencies", "optionalDependencies", "peerDependencies"].map((key): (typeof CASES)[number] => [
+    `an extra in the ${key} of the framework`,
+    "dependency-direction",
+    { [`packages/${key}/package.json`]: JSON.stringify({ name: key, [key]: { policies: "*" } }) },
+  ]),
+  [
+    "a tool in the dependencies of an extra",
+    "dependency-direction",
+    { "extras/a/package.json": JSON.stringify({ name: "a", dependencies: { cli: "*" } }) },
   ],
   [
     "a path into another package",

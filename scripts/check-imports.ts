@@ -1,6 +1,6 @@
 /** Checks the imports of all packages: `npm run check:imports`. `docs/architecture.md` lists the rules. */
 import { globSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import type { Statement, VariableDeclarator } from "@swc/core";
 import { Visitor } from "@swc/core/Visitor.js";
 import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
@@ -15,6 +15,16 @@ export interface Violation {
   readonly advice: string;
 }
 
+interface Manifest {
+  name: string;
+  dependencies?: object;
+  optionalDependencies?: object;
+  peerDependencies?: object;
+}
+
+/** A package can depend on those in its own top-level folder, and in the ones before it. */
+const TOP_FOLDERS = ["packages", "extras", "tools"];
+
 // Patch swc's visitor, which dependency-cruiser uses to find imports, because it throws on `await using`.
 const { visitStatement } = Visitor.prototype;
 Visitor.prototype.visitStatement = function (statement) {
@@ -26,6 +36,8 @@ Visitor.prototype.visitStatement = function (statement) {
 
 const isTest = (file: string) => testCode.some((pattern) => new RegExp(pattern).test(file));
 const getPackageFolder = (file: string) => new RegExp(packageFolder).exec(file)?.[1];
+const readManifest = (root: string, folder: string) =>
+  JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")) as Manifest;
 const formatImport = ({ from, to }: Import) => `${from} → ${to}`;
 
 /** Checks the workspace in the folder `root`. Its packages must be built. */
@@ -55,6 +67,7 @@ export async function checkImports(root: string): Promise<{ files: string[]; vio
     })),
     ...checkFolderCycles(sources),
     ...checkWorkspaceDependencies(root, sources),
+    ...checkDependencyDirection(root),
     ...checkCoreFoldersAreListed(root),
   ];
   return { files, violations };
@@ -76,27 +89,43 @@ function checkFolderCycles(modules: readonly IModule[]): Violation[] {
 
 /** Reports undeclared workspace dependencies, which dependency-cruiser misses because it follows their symlinks. */
 function checkWorkspaceDependencies(root: string, modules: readonly IModule[]): Violation[] {
-  const readManifest = (folder: string) =>
-    JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")) as {
-      name: string;
-      dependencies?: object;
-      peerDependencies?: object;
-    };
   return modules.flatMap(({ source, dependencies }) => {
     const folder = getPackageFolder(source);
     if (folder === undefined || !new RegExp(packageSource).test(source)) return [];
-    const manifest = readManifest(folder);
+    const manifest = readManifest(root, folder);
     const declared = { [manifest.name]: "", ...manifest.dependencies, ...manifest.peerDependencies };
     return dependencies
       .filter(({ resolved }) => {
         const imported = getPackageFolder(resolved);
         // Unlike the other folders, `scripts` has no package.json.
-        return imported !== undefined && imported !== "scripts" && !(readManifest(imported).name in declared);
+        return imported !== undefined && imported !== "scripts" && !(readManifest(root, imported).name in declared);
       })
       .map(({ resolved }) => ({
         rule: "not-in-package-json",
         where: [formatImport({ from: source, to: resolved })],
         advice: "Add the other package to the dependencies in the package.json of this package.",
+      }));
+  });
+}
+
+/** Reports a package.json that would install an extra with the framework, or a tool with either. */
+function checkDependencyDirection(root: string): Violation[] {
+  const packages = TOP_FOLDERS.flatMap((top, rank) =>
+    globSync(`${top}/*/package.json`, { cwd: root }).map((file) => ({
+      file,
+      rank,
+      ...readManifest(root, dirname(file)),
+    })),
+  );
+  return packages.flatMap(({ file, rank, dependencies, optionalDependencies, peerDependencies }) => {
+    // npm also installs optional and peer dependencies.
+    const installed = { ...dependencies, ...optionalDependencies, ...peerDependencies };
+    return packages
+      .filter((other) => other.rank > rank && other.name in installed)
+      .map((other) => ({
+        rule: "dependency-direction",
+        where: [formatImport({ from: file, to: other.file })],
+        advice: "Dependencies point from tools/ to extras/ to packages/. Only devDependencies may point back.",
       }));
   });
 }

@@ -75,10 +75,17 @@ export function createImportRules(): IForbiddenRuleType[] {
     },
     {
       name: "no-tool-in-a-package",
-      comment: "Nothing in packages/ imports from tools/, not even a test.",
+      comment: "Nothing in packages/ or extras/ imports from tools/, not even a test.",
       severity: "error",
-      from: { path: "^packages/" },
+      from: { path: "^(?:packages|extras)/" },
       to: { path: "^tools/" },
+    },
+    {
+      name: "no-extra-in-the-framework",
+      comment: "The extras are optional, so only the tests and scripts in packages/ import them.",
+      severity: "error",
+      from: { path: "^packages/", pathNot: [...testCode, scriptFile] },
+      to: { path: "^extras/" },
     },
     {
       name: "no-path-into-another-package",

@@ -1,6 +1,6 @@
-import { readPolicies, readPolicyPage, suggestPolicy } from "@gatewright/server/policies";
 import { Command } from "commander";
 import { addExamples } from "./arguments/program.ts";
+import { readPolicies, readPolicyPage, suggestPolicy } from "./policies.ts";
 import { CommandError, exitCodes } from "./terminal/errors.ts";
 import { type OutputFormat, outputOption, writeOutput } from "./terminal/output.ts";
 import type { Terminal } from "./terminal/terminal.ts";

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { ErrorCode } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
 import { getInstallAdvice } from "./install-advice.ts";
-import { suggestPolicy } from "./policies.ts";
+import { getPackageName, suggestPlugin } from "./suggest-plugin.ts";
 import { getTypeScriptAdvice } from "./typescript-advice.ts";
 
 /** The places where the server looks for the plugins of a configuration file. */
@@ -56,13 +56,13 @@ export async function importModule(
       (await importPackage(specifier, process.cwd()));
     if (namespace !== undefined) return { namespace };
   } catch (error) {
-    return describeImportError(specifier, error);
+    return describeImportError(specifier, folder, error);
   }
   return describeMissingPackage(specifier, folder);
 }
 
 function describeMissingPackage(specifier: string, folder: string): ImportProblem {
-  const hint = suggestPolicy(specifier);
+  const hint = suggestPlugin(specifier, folder);
   if (hint !== "") return toNotFoundProblem(`there is no package ${specifier}${hint}`);
   const summary = `the package ${JSON.stringify(specifier)} is not installed`;
   if (existsSync(resolve(folder, specifier))) {
@@ -77,12 +77,12 @@ function describeMissingPackage(specifier: string, folder: string): ImportProble
   return toNotFoundProblem(`${summary} for ${folder}: ${advice}`);
 }
 
-function describeImportError(specifier: string, error: unknown): ImportProblem {
+function describeImportError(specifier: string, folder: string, error: unknown): ImportProblem {
   const reason = describeError(error).replaceAll("\n", " ");
   const message = `cannot import ${JSON.stringify(specifier)}: ${reason}${getTypeScriptAdvice(specifier, error)}`;
   const isMissing = NOT_FOUND_CODE.test((error as NodeJS.ErrnoException | null)?.code ?? "");
   if (!isMissing) return { code: "GW_PLUGIN_INVALID", message };
-  const hint = suggestPolicy(specifier);
+  const hint = suggestPlugin(specifier, folder);
   return toNotFoundProblem(hint === "" ? message : `there is no ${specifier}${hint}`);
 }
 
@@ -153,12 +153,6 @@ async function importFromCaller(specifier: string, source: PluginSource): Promis
     if (isMissing && String(message).includes(`'${getPackageName(specifier)}'`)) return undefined;
     throw error;
   }
-}
-
-/** Returns the name of the package from an import specifier, such as `@a/b` from `@a/b/c`. */
-function getPackageName(specifier: string): string {
-  const [scope, name] = specifier.split("/");
-  return specifier.startsWith("@") ? `${scope}/${name}` : (scope ?? specifier);
 }
 
 function toNotFoundProblem(message: string): ImportProblem {

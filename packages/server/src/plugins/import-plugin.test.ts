@@ -11,8 +11,12 @@ describe("importPlugin(specifier, config, source)", () => {
   before(async () => {
     const core = import.meta.resolve("@gatewright/core");
     folder = await makeFolder({
-      "package.json":
-        '{ "type": "module", "name": "itself", "exports": { ".": "./good.js", "./*": "./plugins/*.ts" } }',
+      "package.json": JSON.stringify({
+        type: "module",
+        name: "itself",
+        exports: { ".": "./good.js", "./*": "./plugins/*.ts" },
+        dependencies: { "not-installed": "1", library: "1", "@example/rules": "1" },
+      }),
       "good.js": pluginModule("good"),
       "plugins/typed.ts": `const level: number = 1;\nexport const used = level;\n${pluginModule("typed")}`,
       "packaged.ts": pluginModule("packaged").replace(JSON.stringify(core), '"@gatewright/core"'),
@@ -28,6 +32,11 @@ describe("importPlugin(specifier, config, source)", () => {
       "node_modules/import-only/index.js": pluginModule("import-only"),
       "node_modules/@example/plugin-unbuilt/package.json":
         '{ "exports": { ".": { "types": "./dist/index.d.ts", "default": "./dist/index.js" } } }',
+      "node_modules/@example/rules/package.json": JSON.stringify({
+        exports: { "./no-host-paths": "./a.js", "./required-labels": "./b.js" },
+        peerDependencies: { "@gatewright/core": "*" },
+      }),
+      "node_modules/library/package.json": '{ "exports": { "./utilities": "./a.js" } }',
       "node_modules/required-labels/package.json": '{ "exports": "./index.mjs" }',
       "node_modules/required-labels/index.mjs": "throw new Error('not today');",
     });
@@ -68,9 +77,30 @@ describe("importPlugin(specifier, config, source)", () => {
     expect(await outcome("data:text/javascript,1")).to.equal(
       'GW_PLUGIN_NOT_FOUND must be the name of a package, or a path that starts with "./" or "/"',
     );
-    expect(await outcome("allowed-registries")).to.include(
-      'allowed-registries (did you mean "@gatewright/policies/allowed-registries"?)',
+  });
+
+  it("suggests an export of any plugin package for a misspelled or short name", async () => {
+    const hint = '(did you mean "@example/rules/no-host-paths"?)';
+    for (const specifier of ["@example/rules/no-host-path", "no-host-paths", "no-hostpaths"]) {
+      expect(await outcome(specifier)).to.include(`${specifier} ${hint}`);
+    }
+    // This package is only installed next to the server, as in an image.
+    expect(await outcome("@gatewright/policies/no-latest-tags", (name) => import(name))).to.include(
+      '(did you mean "@gatewright/policies/no-latest-tag"?)',
     );
+  });
+
+  it("suggests nothing for another name, an export whose file is missing, or a library's export", async () => {
+    for (const specifier of [
+      "@example/rules/other",
+      "@example/rules/no-host-paths",
+      "@other/rules/no-host-paths",
+      "utilities",
+    ]) {
+      expect(await outcome(specifier))
+        .to.match(/^GW_PLUGIN_NOT_FOUND/)
+        .and.not.include("did you mean");
+    }
   });
 
   it("returns the error of a module, with its file and line", async () => {
@@ -80,7 +110,7 @@ describe("importPlugin(specifier, config, source)", () => {
       "./imports-syntax.js": "INVALID .*: Unexpected token ';' (FOLDER/syntax.js:2)",
       "./missing-inside.js": "NOT_FOUND .*: Cannot find package 'nobody-has-this' imported from",
       "@example/plugin-unbuilt": "NOT_FOUND .*: Cannot find module",
-      // A policy has the same name.
+      // A plugin package has an export of the same name.
       "required-labels": "INVALID .*: not today",
     };
     for (const [file, error] of Object.entries(expectedErrors)) {

@@ -1,5 +1,8 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { createEmptyProject, type PackedProject, registry } from "./packed-project.ts";
@@ -105,6 +108,38 @@ describe("npm create gatewright", () => {
     expect(output).to.include("1 object: 1 warning");
     expect(output).to.include("image: registry.example.com/gatewright:1");
   });
+
+  const configsWithPolicy = {
+    validate: [
+      "local.config.ts",
+      `import noLatestTag from "@gatewright/policies/no-latest-tag";
+      import { defineConfig } from "@gatewright/server";
+      export default defineConfig({ port: 0, host: "127.0.0.1", webhooks: { "a.example.com": { plugins: [noLatestTag()] } } });`,
+    ],
+    policies: ["local.yaml", `port: 0\nhost: 127.0.0.1\n${toYaml('"@gatewright/policies/no-latest-tag"')}`],
+  } as const;
+  for (const [template, [file, config]] of Object.entries(configsWithPolicy)) {
+    it(`creates a ${template} project that starts with a built-in policy after npm ci --omit=dev`, async () => {
+      const folder = await create(`../production-${template}`, "--template", template);
+      await project.expectRun("sh", "-c", `cd ${folder} && npm install --package-lock-only && npm ci --omit=dev`);
+      writeFileSync(join(folder, file), config);
+      const server = spawn("node_modules/.bin/gatewright-server", ["--config", file], {
+        cwd: folder,
+        env: project.env,
+      });
+      const closed = once(server, "close");
+      let output = "";
+      for (const stream of [server.stdout, server.stderr])
+        stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
+      try {
+        await waitUntil(() => output.includes("listening") || server.stdout.closed, { what: "the server to start" });
+        expect(output).to.include('"plugins":{"/validate/a.example.com":["no-latest-tag"]}');
+      } finally {
+        server.kill("SIGKILL");
+        await closed;
+      }
+    });
+  }
 
   it("creates a package whose plugin others can install from npm", async () => {
     const options = ["--template", "package", "--resource", "v1/configmaps"];

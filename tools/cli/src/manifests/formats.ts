@@ -1,4 +1,5 @@
 import type { Files } from "../files/write-files.ts";
+import { readPolicies } from "../policies.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { createKustomizeBase, formatYamlStream } from "./files.ts";
 import { createManifests } from "./manifests.ts";
@@ -27,9 +28,8 @@ export async function render(format: Format, { installation, heading }: Omit<Pla
         const message = "a Helm chart cannot contain plugin files: add each plugin to the image as a package";
         throw new CommandError(message, exitCodes.wrongUsage);
       }
-      // Import lazily, because only the Helm chart needs these modules.
+      // Import lazily, because only the Helm chart needs this module.
       const { createHelmChart } = await import("./helm/helm-chart.ts");
-      const { readPolicies } = await import("@gatewright/server/policies");
       const policiesWithoutRbac = [...(await readPolicies())].filter(
         ([, { reads, writes }]) => reads === undefined && writes === undefined,
       );

@@ -13,7 +13,7 @@ function listPolicies(): string[] {
     .map((key) => key.replace("./", SPECIFIER_PREFIX));
 }
 
-/** Returns the definitions of all built-in policies, by specifier. @internal */
+/** Returns the definitions of all built-in policies, by specifier. */
 export async function readPolicies(): Promise<Map<string, PluginFactory["definition"]>> {
   const policies = listPolicies().map(async (plugin) => {
     const { default: factory } = (await import(plugin)) as { default: PluginFactory };
@@ -22,10 +22,7 @@ export async function readPolicies(): Promise<Map<string, PluginFactory["definit
   return new Map(await Promise.all(policies));
 }
 
-/**
- * Returns the documentation of a policy, or undefined for an unknown one. The package prefix is optional.
- * @internal
- */
+/** Returns the documentation of a policy, or undefined for an unknown one. The package prefix is optional. */
 export function readPolicyPage(specifier: string): string | undefined {
   const name = specifier.replace(SPECIFIER_PREFIX, "");
   if (!listPolicies().includes(SPECIFIER_PREFIX + name)) return undefined;
@@ -33,15 +30,9 @@ export function readPolicyPage(specifier: string): string | undefined {
   return readFileSync(page, "utf8");
 }
 
-/**
- * Returns a hint for the short or misspelled name of a policy, such as ` (did you mean "…"?)`, or an empty string.
- * @internal
- */
+/** Returns a hint for the misspelled name of a policy, such as ` (did you mean "…"?)`, or an empty string. */
 export function suggestPolicy(specifier: string): string {
-  const policies = listPolicies();
-  if (policies.includes(specifier)) return "";
   const name = specifier.replace(SPECIFIER_PREFIX, "");
   // Base the edit distance on the name alone, because all policies share the prefix.
-  const maxDistance = Math.floor(name.length / 4);
-  return suggestKey(SPECIFIER_PREFIX + name, policies, maxDistance);
+  return suggestKey(SPECIFIER_PREFIX + name, listPolicies(), Math.floor(name.length / 4));
 }
