@@ -2,6 +2,7 @@
 
 export { silentLogger } from "../logger.ts";
 export { onPluginCode, type PluginCodeListener, watchPluginCode } from "../plugin/watch-code.ts";
+export { createRepeatFilter, type RepeatFilter } from "../repeat-filter.ts";
 export { currentCode, type PluginCode } from "../runtime/current-plugin.ts";
 export { describeError, formatCause } from "../runtime/format-cause.ts";
 export { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";

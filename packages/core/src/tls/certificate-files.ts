@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { createRepeatFilter } from "../repeat-filter.ts";
 import {
   type Certificate,
   type CertificatePem,
@@ -53,7 +54,7 @@ export async function watchCertificateFiles(
   const listeners = new Set<(certificate: Certificate) => void>();
   let current = verifyCertificate(await readPem(files), files);
   let previousError: string | undefined;
-  let reportedError: string | undefined;
+  const errorFilter = createRepeatFilter();
 
   async function reloadIfChanged(): Promise<void> {
     try {
@@ -66,14 +67,11 @@ export async function watchCertificateFiles(
         onReload?.(next);
       }
       previousError = undefined;
-      reportedError = undefined;
+      errorFilter.reset();
     } catch (error) {
       const { message } = error as Error;
       // Only report an error that persists for two polls, because another process may be halfway through the files.
-      if (message === previousError && message !== reportedError) {
-        reportedError = message;
-        onError(error as Error);
-      }
+      if (message === previousError && errorFilter.shouldLog(message)) onError(error as Error);
       previousError = message;
     }
   }

@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { type ClusterConnection, ClusterError, GatewrightError } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
+import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import {
   type Certificate,
   type CertificateContext,
@@ -141,18 +142,16 @@ class CertificateManager {
 
   /** Syncs periodically and whenever the Secret changes. Reports a repeated error only once. */
   async #syncUntilClosed(): Promise<void> {
-    let lastFailure = "";
+    const errorFilter = createRepeatFilter();
     for (;;) {
       await delay(SYNC_INTERVAL_MS, undefined, { signal: this.#wakeUp.signal, ref: false }).catch(() => {});
       if (this.#isClosed) return;
       this.#wakeUp = new AbortController();
       try {
         await this.#sync();
-        lastFailure = "";
+        errorFilter.reset();
       } catch (error) {
-        const { message } = error as Error;
-        if (message !== lastFailure) this.#context.onError(error as Error);
-        lastFailure = message;
+        if (errorFilter.shouldLog((error as Error).message)) this.#context.onError(error as Error);
       }
     }
   }

@@ -6,6 +6,7 @@ import { isIPv6 } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, createSecureContext } from "node:tls";
 import type { Logger } from "@gatewright/core";
+import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { LOGIN_TIMEOUT_MS } from "../kubeconfig/exec-plugin.ts";
 import { createClusterConfigError, getErrorMessage } from "./errors.ts";
 import { type Login, readToken } from "./kubeconfig.ts";
@@ -95,10 +96,10 @@ export async function createCredentialProvider(
 class RenewingCredentials implements CredentialProvider {
   readonly #reopen: () => Promise<Login>;
   readonly #log: Logger;
+  readonly #warningFilter = createRepeatFilter();
   #credentials: Credentials;
   #login: Login;
   #readAt = performance.now();
-  #lastWarning = "";
   #queue = Promise.resolve();
 
   constructor(credentials: Credentials, login: Login, reopen: () => Promise<Login>, log: Logger) {
@@ -134,13 +135,12 @@ class RenewingCredentials implements CredentialProvider {
       const login = wasRejected ? await this.#reopen() : this.#login;
       this.#credentials = await getCredentials(login, wasRejected);
       this.#login = login;
-      this.#lastWarning = "";
+      this.#warningFilter.reset();
     } catch (err) {
       const warning =
         `cannot refresh the credentials of ${this.#login.description}; ` +
         `continuing with the previous ones: ${getErrorMessage(err)}`;
-      if (warning !== this.#lastWarning) this.#log.warn({ err }, warning);
-      this.#lastWarning = warning;
+      if (this.#warningFilter.shouldLog(warning)) this.#log.warn({ err }, warning);
       // `renew` compares by identity, so a copy stops other rejected calls from running the exec plugin again.
       this.#credentials = { ...this.#credentials };
     }

@@ -1,5 +1,6 @@
 import type { ConversionEndpoint } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
+import { createRepeatFilter, type RepeatFilter } from "@gatewright/core/diagnostics";
 import { Gauge } from "prom-client";
 import type { LiveConfiguration } from "../configurations/webhook-configurations.ts";
 import { addCas, findUntrustingWebhooks, mergeCaBundle } from "./ca-bundle.ts";
@@ -49,8 +50,8 @@ export class ConversionRegistrar {
   readonly #task: RegistrationTask;
   readonly #registrar: Pick<Registrar, "getCallError">;
   readonly #checkRollout: ReturnType<typeof createRolloutCheck>;
-  /** The last problem of each CustomResourceDefinition, and when it was logged. */
-  readonly #lastProblems = new Map<string, { readonly reason: string; readonly at: number }>();
+  /** The filter for the problems of each CustomResourceDefinition. */
+  readonly #problemFilters = new Map<string, RepeatFilter>();
   /** The last write to each CustomResourceDefinition. */
   readonly #lastWrites = new Map<string, LastWrite>();
   /** Aborted to start the next update early. */
@@ -194,14 +195,13 @@ export class ConversionRegistrar {
   #report(crd: string, problem: Problem | undefined): void {
     const { log, timings, signal } = this.#task;
     if (problem === undefined || signal.aborted) {
-      this.#lastProblems.delete(crd);
+      this.#problemFilters.delete(crd);
       return;
     }
     const { level, message, reason } = problem;
-    const last = this.#lastProblems.get(crd);
-    if (last?.reason === reason && performance.now() - last.at < timings.repeatMs) return;
-    this.#lastProblems.set(crd, { reason, at: performance.now() });
-    log[level]({ crd, reason }, message);
+    const filter = this.#problemFilters.get(crd) ?? createRepeatFilter(timings.repeatMs);
+    this.#problemFilters.set(crd, filter);
+    if (filter.shouldLog(reason)) log[level]({ crd, reason }, message);
   }
 }
 

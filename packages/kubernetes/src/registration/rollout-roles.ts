@@ -1,4 +1,5 @@
 import type { ClusterConnection, KubernetesObject, Logger, PolicyRule } from "@gatewright/core";
+import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { getRolloutRoleName } from "../names.ts";
 import { RBAC_GROUP } from "../rbac.ts";
 import { getPodTemplate } from "./deployment.ts";
@@ -27,7 +28,7 @@ export function createRoleUpdater(
   log: Logger,
 ): (deployment: KubernetesObject | undefined) => Promise<void> {
   let copiedHash: string | undefined;
-  let warnedHash: string | undefined;
+  const warningFilter = createRepeatFilter();
   /** Copies the rules of one role, if it exists. Returns false if the role has the rules of another version. */
   const copyRules = async (
     hash: string,
@@ -59,8 +60,7 @@ export function createRoleUpdater(
     const warn = (err: unknown): false => {
       const role = getRolloutRoleName(name);
       const message = "cannot remove the RBAC permissions that the previous version needed; retrying";
-      if (warnedHash !== hash) log.warn({ err, role }, message);
-      warnedHash = hash;
+      if (warningFilter.shouldLog(hash)) log.warn({ err, role }, message);
       return false;
     };
     let isComplete = await copyRules(hash, "ClusterRole").catch(warn);

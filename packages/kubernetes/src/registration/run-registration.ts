@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Cache, type HeldLease, runWithLease, startCache } from "@gatewright/core/cluster";
 import type { Registration, RegistrationContext } from "@gatewright/core/config";
+import { createRepeatFilter, type RepeatFilter } from "@gatewright/core/diagnostics";
 import { Gauge } from "prom-client";
 import { isMissingPermission } from "../client/errors.ts";
 import { checkCustomResources } from "../configurations/check-custom-resources.ts";
@@ -67,6 +68,8 @@ class ReplicaRegistration implements Registration {
   /** Paths that were registered for this server, but that this version doesn't serve. */
   readonly #removedPaths = new Set<string>();
   readonly #unwatchCertificate: () => void;
+  readonly #errorFilter: RepeatFilter;
+  readonly #waitingFilter = createRepeatFilter();
   /** Aborted when something has changed, so that the next update starts. */
   #changed = new AbortController();
   #updating: Promise<string | undefined> = Promise.resolve(undefined);
@@ -74,8 +77,8 @@ class ReplicaRegistration implements Registration {
   #wasTrusted = false;
   /** Whether this replica is the leader, and the registered webhooks are up to date. */
   #isCurrent = false;
-  /** The error of the last update, and when it was logged. */
-  #lastError: { readonly message: string; readonly loggedAt: number } | undefined;
+  /** Whether an error has been logged since the last successful update. */
+  #hasFailed = false;
   /** The result of the first call to `close`, which later calls share. */
   #closeResult: Promise<void> | undefined;
 
@@ -84,6 +87,7 @@ class ReplicaRegistration implements Registration {
     const { name, namespace } = settings;
     const wake = (): void => this.#changed.abort();
     this.#task = { ...task, signal: this.#closing.signal };
+    this.#errorFilter = createRepeatFilter(task.timings.repeatMs);
     this.#registrar = new Registrar(this.#task);
     this.#conversions = new ConversionRegistrar(this.#task, this.#registrar);
     this.#configurationCaches = Object.values(CONFIGURATIONS).map((resource) =>
@@ -142,11 +146,10 @@ class ReplicaRegistration implements Registration {
 
   async #run(): Promise<void> {
     const { timings, signal } = this.#task;
-    let reason: string | undefined;
     while (!signal.aborted) {
       this.#changed = new AbortController();
-      this.#updating = this.#tryToUpdate(reason);
-      reason = await this.#updating;
+      this.#updating = this.#tryToUpdate();
+      const reason = await this.#updating;
       // Poll faster until the rollout completes, because the next version may need fewer permissions than this one.
       const waitMs = reason === undefined && this.#registrar.isRolledOut ? timings.checkMs : timings.retryMs;
       await sleep(waitMs, this.#changed.signal);
@@ -159,7 +162,7 @@ class ReplicaRegistration implements Registration {
     const isLeader = (): boolean => this.#lease.isHeld();
     const isIdle = this.#isTrustedByWebhooks() && !isLeader();
     // Keep updating after an error, so that a server that has released the Lease continues to report that error.
-    if (isIdle && this.#lastError === undefined) return undefined;
+    if (isIdle && !this.#hasFailed) return undefined;
     const replicaError = await getReplicaError(connection, settings, pod);
     if (replicaError !== undefined) {
       // Not awaited, because closing the Lease waits for the end of this function.
@@ -176,18 +179,22 @@ class ReplicaRegistration implements Registration {
   }
 
   /** Like `#update`, but logs new reasons and errors. Never rejects: an error's message becomes the reason. */
-  async #tryToUpdate(lastReason: string | undefined): Promise<string | undefined> {
+  async #tryToUpdate(): Promise<string | undefined> {
     const { log } = this.#task;
     try {
       const reason = await this.#update();
-      if (this.#lastError !== undefined) log.info({ state: "recovered" }, "the registration has recovered");
-      this.#lastError = undefined;
-      if (reason !== undefined && reason !== lastReason) {
+      if (this.#hasFailed) log.info({ state: "recovered" }, "the registration has recovered");
+      this.#hasFailed = false;
+      this.#errorFilter.reset();
+      if (reason === undefined) {
+        this.#waitingFilter.reset();
+      } else if (this.#waitingFilter.shouldLog(reason)) {
         log.info({ state: "waiting", reason }, "waiting to register the webhooks");
       }
       return reason;
     } catch (err) {
       this.#isCurrent = false;
+      this.#waitingFilter.reset();
       this.#reportError(err);
       return (err as Error).message;
     }
@@ -195,12 +202,10 @@ class ReplicaRegistration implements Registration {
 
   /** Logs a failed update. Write conflicts, repeated errors and errors during shutdown only go to the debug log. */
   #reportError(err: unknown): void {
-    const { log, signal, settings, timings } = this.#task;
+    const { log, signal, settings } = this.#task;
     const { status, message } = err as { status?: number; message: string };
-    const now = performance.now();
-    const isLogged = this.#lastError?.message === message && now - this.#lastError.loggedAt < timings.repeatMs;
-    const isExpected = signal.aborted || status === 409 || isLogged;
-    if (!isExpected) this.#lastError = { message, loggedAt: now };
+    const isExpected = signal.aborted || status === 409 || !this.#errorFilter.shouldLog(message);
+    if (!isExpected) this.#hasFailed = true;
     // Applying a second installation with the same name takes this server's permissions away.
     const advice =
       `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, ` +

@@ -1,6 +1,6 @@
 import type { ClusterConnection, ClusterError, ConversionEndpoint } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
-import { silentLogger } from "@gatewright/core/diagnostics";
+import { createRepeatFilter, silentLogger } from "@gatewright/core/diagnostics";
 import {
   CRDS,
   findCrdMismatch,
@@ -51,7 +51,7 @@ function watchCrd(
   print: (line: string) => void,
 ): Cache {
   const cache = startCache({ connection, resource: CRDS, selection: { name: endpoint.crd }, log: silentLogger });
-  let reportedProblem: string | undefined;
+  const problemFilter = createRepeatFilter();
   // Report a missing CRD, because a misspelt `resource` would otherwise show up only in kubectl's errors.
   void cache.synced.then(() => {
     if (cache.get(endpoint.crd, undefined) !== undefined) return;
@@ -61,8 +61,8 @@ function watchCrd(
     if (crd === undefined) return;
     const live = crd as LiveCrd;
     const problem = findCrdMismatch(live, endpoint) ?? getMissingConversionWarning(live);
-    if (problem !== undefined && problem !== reportedProblem) print(problem);
-    reportedProblem = problem;
+    if (problem === undefined) problemFilter.reset();
+    else if (problemFilter.shouldLog(problem)) print(problem);
     // This doesn't loop, because a write that changes nothing emits no watch event.
     writeConversion(connection, live, endpoint, options).catch(({ status, message }: ClusterError) => {
       // Ignore conflicts: the other client's write emits an event, which triggers a retry.
