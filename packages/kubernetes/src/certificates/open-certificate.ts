@@ -14,6 +14,7 @@ import {
   verifyCertificate,
 } from "@gatewright/core/tls";
 import { getCertificateNames, getServiceHosts } from "../names.ts";
+import { createSyncLoop } from "../wait.ts";
 import { listRegisteredBundles } from "./ca-bundles.ts";
 import {
   countUsableParts,
@@ -77,14 +78,13 @@ class CertificateManager {
   readonly #secret: { name: string; namespace: string };
   readonly #hosts: readonly string[];
   readonly #listeners = new Set<(certificate: Certificate) => void>();
+  readonly #closing = new AbortController();
+  readonly #loop = createSyncLoop(this.#closing.signal);
   /** What this replica is serving, which can differ from what is stored in the Secret. */
   #loaded: LoadedCertificate | undefined;
   /** Watches the Secret, only to trigger a sync. The sync itself reads from the API server. */
   #cache: Cache | undefined;
-  #syncLoop: Promise<void> | undefined;
-  /** Aborted to interrupt the wait between two syncs. */
-  #wakeUp = new AbortController();
-  #isClosed = false;
+  #syncing: Promise<void> | undefined;
 
   constructor(options: SelfManagedCertificateOptions, connection: ClusterConnection, context: CertificateContext) {
     const { service, secret: secretName } = getCertificateNames(options);
@@ -110,8 +110,8 @@ class CertificateManager {
     const { log } = this.#context;
     await this.#initialSync();
     this.#cache = startCache({ connection: this.#connection, resource: SECRETS, selection: this.#secret, log });
-    this.#cache.subscribe(() => this.#wakeUp.abort());
-    this.#syncLoop = this.#syncUntilClosed();
+    this.#cache.subscribe(() => this.#loop.wake());
+    this.#syncing = this.#syncUntilClosed();
   }
 
   onChange(listener: (certificate: Certificate) => void): () => void {
@@ -120,9 +120,8 @@ class CertificateManager {
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
-    this.#wakeUp.abort();
-    await Promise.all([this.#syncLoop, this.#cache?.close()]);
+    this.#closing.abort();
+    await Promise.all([this.#syncing, this.#cache?.close()]);
   }
 
   /** Retries after API errors, because RBAC permissions can take effect a moment after the server starts. */
@@ -141,19 +140,18 @@ class CertificateManager {
   }
 
   /** Syncs periodically and whenever the Secret changes. Reports a repeated error only once. */
-  async #syncUntilClosed(): Promise<void> {
+  #syncUntilClosed(): Promise<void> {
     const errorFilter = createRepeatFilter();
-    for (;;) {
-      await delay(SYNC_INTERVAL_MS, undefined, { signal: this.#wakeUp.signal, ref: false }).catch(() => {});
-      if (this.#isClosed) return;
-      this.#wakeUp = new AbortController();
+    const sync = async () => {
       try {
         await this.#sync();
         errorFilter.reset();
       } catch (error) {
         if (errorFilter.shouldLog((error as Error).message)) this.#context.onError(error as Error);
       }
-    }
+      return SYNC_INTERVAL_MS;
+    };
+    return this.#loop.run(sync, { initialDelayMs: SYNC_INTERVAL_MS, ref: false });
   }
 
   /** Reads the certificate from the Secret. Creates, renews or restores the certificate if necessary. */

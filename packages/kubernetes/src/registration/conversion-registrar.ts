@@ -3,6 +3,7 @@ import { type Cache, startCache } from "@gatewright/core/cluster";
 import { createRepeatFilter, type RepeatFilter } from "@gatewright/core/diagnostics";
 import { Gauge } from "prom-client";
 import type { LiveConfiguration } from "../configurations/webhook-configurations.ts";
+import { createSyncLoop, type SyncLoop } from "../wait.ts";
 import { addCas, findUntrustingWebhooks, mergeCaBundle } from "./ca-bundle.ts";
 import {
   type ConversionOptions,
@@ -18,7 +19,6 @@ import {
 import { createRolloutCheck, getDeployment } from "./deployment.ts";
 import type { Registrar, RegistrationTask } from "./registrar.ts";
 import { getReplicaError } from "./replica.ts";
-import { sleep } from "./sleep.ts";
 
 /** Why a conversion webhook isn't registered, or doesn't work. */
 interface Problem {
@@ -54,13 +54,13 @@ export class ConversionRegistrar {
   readonly #problemFilters = new Map<string, RepeatFilter>();
   /** The last write to each CustomResourceDefinition. */
   readonly #lastWrites = new Map<string, LastWrite>();
-  /** Aborted to start the next update early. */
-  #changed = new AbortController();
+  readonly #loop: SyncLoop;
 
   constructor(task: RegistrationTask, registrar: Pick<Registrar, "getCallError">) {
     const { connection, conversions, settings, log } = task;
     this.#task = task;
     this.#registrar = registrar;
+    this.#loop = createSyncLoop(task.signal);
     this.#checkRollout = createRolloutCheck(settings);
     this.caches = conversions.map(({ crd: name }) =>
       startCache({ connection, resource: CRDS, selection: { name }, transform: withoutSchemas, log }),
@@ -70,7 +70,7 @@ export class ConversionRegistrar {
 
   /** Starts the next update without waiting for its interval. */
   wake(): void {
-    this.#changed.abort();
+    this.#loop.wake();
   }
 
   /** Returns whether API servers trust this replica's certificate for all conversions that call it. */
@@ -80,7 +80,7 @@ export class ConversionRegistrar {
 
   /** Updates the CustomResourceDefinitions until shutdown. */
   async run(isLeader: () => boolean): Promise<void> {
-    const { conversions, certificate, registry, timings, signal } = this.#task;
+    const { conversions, certificate, registry, timings } = this.#task;
     if (conversions.length === 0) return;
     const currentGauge = new Gauge({
       name: "gatewright_registration_conversion_current",
@@ -99,13 +99,12 @@ export class ConversionRegistrar {
       else currentGauge.remove({ crd });
       return problem;
     };
-    while (!signal.aborted) {
-      this.#changed = new AbortController();
+    await this.#loop.run(async () => {
       const updating = Promise.all(conversions.map(update));
       this.updating = updating;
       const mustRetry = (await updating).some((problem) => problem !== undefined && problem.isPermanent !== true);
-      await sleep(mustRetry ? timings.retryMs : timings.checkMs, AbortSignal.any([signal, this.#changed.signal]));
-    }
+      return mustRetry ? timings.retryMs : timings.checkMs;
+    });
     unwatchCertificate();
   }
 

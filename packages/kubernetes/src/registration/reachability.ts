@@ -2,8 +2,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject, WebhookEndpoint } from "@gatewright/core";
 import { REACHABILITY_PATH, REACHED } from "@gatewright/core/review";
 import { Gauge } from "prom-client";
+import { sleep } from "../wait.ts";
 import type { RegistrationTask } from "./registrar.ts";
-import { sleep } from "./sleep.ts";
 
 /** Label that only the objects of this check have. Its value is the name of the webhook configurations. */
 const CHECK_LABEL = "gatewright.dev/reachability-check";

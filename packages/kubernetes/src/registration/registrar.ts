@@ -2,6 +2,7 @@ import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import type { RegistrationContext } from "@gatewright/core/config";
 import { Counter } from "prom-client";
 import { type WebhookConfiguration, webhookConfigurations } from "../configurations/webhook-configurations.ts";
+import { sleep } from "../wait.ts";
 import { CA_OVERLAP_MS, getTrustError, mergeCaBundle } from "./ca-bundle.ts";
 import { CONVERSIONS_REMAIN_WARNING } from "./conversion-webhooks.ts";
 import { createRolloutCheck, getDeployment, getPodTemplate, isUnregistered } from "./deployment.ts";
@@ -9,7 +10,6 @@ import { ensureRegistrationOwner } from "./ensure-owner.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { createRoleUpdater } from "./rollout-roles.ts";
 import { getServiceError, type Pod, SERVICES } from "./service.ts";
-import { sleep } from "./sleep.ts";
 import {
   findOtherOwner,
   isOutdated,

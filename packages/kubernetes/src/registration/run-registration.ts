@@ -13,6 +13,7 @@ import {
   type LiveConfiguration,
 } from "../configurations/webhook-configurations.ts";
 import { getLeaseName } from "../names.ts";
+import { createSyncLoop, sleep } from "../wait.ts";
 import { addOwnCa, callsServer, findUntrustingWebhooks } from "./ca-bundle.ts";
 import { ConversionRegistrar } from "./conversion-registrar.ts";
 import { getDeployment, isRollingOut, waitForOtherReplica } from "./deployment.ts";
@@ -21,7 +22,6 @@ import { DEFAULT_TIMINGS, Registrar, type RegistrationTask } from "./registrar.t
 import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration-settings.ts";
 import { getPodName, getReplicaError } from "./replica.ts";
 import { SERVICES } from "./service.ts";
-import { sleep } from "./sleep.ts";
 
 /** How long startup waits for the registered webhooks to be read. */
 const SYNC_TIMEOUT_MS = 5_000;
@@ -59,6 +59,7 @@ export async function startRegistration(
 class ReplicaRegistration implements Registration {
   readonly #task: RegistrationTask;
   readonly #closing = new AbortController();
+  readonly #loop = createSyncLoop(this.#closing.signal);
   readonly #registrar: Registrar;
   readonly #conversions: ConversionRegistrar;
   readonly #lease: HeldLease;
@@ -70,8 +71,6 @@ class ReplicaRegistration implements Registration {
   readonly #unwatchCertificate: () => void;
   readonly #errorFilter: RepeatFilter;
   readonly #waitingFilter = createRepeatFilter();
-  /** Aborted when something has changed, so that the next update starts. */
-  #changed = new AbortController();
   #updating: Promise<string | undefined> = Promise.resolve(undefined);
   /** Whether API servers have trusted this replica. It stays set, so a later change of CAs can't make it unready. */
   #wasTrusted = false;
@@ -85,7 +84,7 @@ class ReplicaRegistration implements Registration {
   constructor(task: Omit<RegistrationTask, "signal">) {
     const { connection, settings, certificate, log } = task;
     const { name, namespace } = settings;
-    const wake = (): void => this.#changed.abort();
+    const wake = (): void => this.#loop.wake();
     this.#task = { ...task, signal: this.#closing.signal };
     this.#errorFilter = createRepeatFilter(task.timings.repeatMs);
     this.#registrar = new Registrar(this.#task);
@@ -140,20 +139,18 @@ class ReplicaRegistration implements Registration {
           "cannot unregister the webhooks after an object was deleted. If requests fail, run gatewright unregister";
         log.warn({ err, object: label }, message);
       });
-      this.#changed.abort();
+      this.#loop.wake();
     });
   }
 
-  async #run(): Promise<void> {
-    const { timings, signal } = this.#task;
-    while (!signal.aborted) {
-      this.#changed = new AbortController();
+  #run(): Promise<void> {
+    const { timings } = this.#task;
+    return this.#loop.run(async () => {
       this.#updating = this.#tryToUpdate();
       const reason = await this.#updating;
       // Poll faster until the rollout completes, because the next version may need fewer permissions than this one.
-      const waitMs = reason === undefined && this.#registrar.isRolledOut ? timings.checkMs : timings.retryMs;
-      await sleep(waitMs, this.#changed.signal);
-    }
+      return reason === undefined && this.#registrar.isRolledOut ? timings.checkMs : timings.retryMs;
+    });
   }
 
   /** Updates the registered webhooks. Returns the reason if this must wait. */
@@ -302,7 +299,6 @@ class ReplicaRegistration implements Registration {
     const { connection, settings, pod, log } = this.#task;
     const wasLeader = this.#lease.isHeld();
     this.#closing.abort();
-    this.#changed.abort();
     this.#unwatchCertificate();
     const caches = [...this.#configurationCaches, ...this.#dependencyCaches, ...this.#conversions.caches];
     await Promise.all([this.#lease.close(), ...caches.map((cache) => cache.close())]);
