@@ -13,6 +13,7 @@ import {
   CONFIGURED_PLUGINS,
   type MarkedWebhook,
   type PluginEntry,
+  REGISTRATION_KEYS,
   validateMatchConditions,
   validateSelectors,
   type WebhookOptions,
@@ -89,8 +90,10 @@ async function loadWebhook(
     timeoutSeconds = 10,
     paths,
     [CONFIGURED_PLUGINS]: configuredCount = listed.length,
-    ...registration
+    ...otherOptions
   } = options;
+  // This fails to compile if a new option is neither read above nor part of `RegistrationOptions`.
+  const registration = pickAll(otherOptions, REGISTRATION_KEYS);
 
   // Load the plugins even if the webhook is invalid, so that all issues are reported at once.
   const inherited = { name, enforcement, podTemplates, exceptions: matchesSchema ? exceptions : [] };
@@ -126,6 +129,11 @@ async function loadWebhook(
     issues.push(...findPathIssues(paths, splitWebhooks.flatMap(listEndpoints), { at, isComplete }));
   }
   return splitWebhooks;
+}
+
+/** Copies the properties that `keys` names. The compiler requires it to name every property of `Options`. */
+function pickAll<Options extends object>(options: Options, keys: NoInfer<Record<keyof Options, true>>): Options {
+  return Object.fromEntries(Object.entries(options).filter(([key]) => Object.hasOwn(keys, key))) as Options;
 }
 
 /** Wraps a bare plugin in an entry. It also accepts invalid values such as null, which `loadPlugin` reports. */

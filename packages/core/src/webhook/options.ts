@@ -162,6 +162,17 @@ export interface RegistrationOptions {
   allowExclusions?: boolean;
 }
 
+/** The keys of `RegistrationOptions`. It's a record, so that the compiler reports a missing key. */
+export const REGISTRATION_KEYS: Readonly<Record<keyof RegistrationOptions, true>> = {
+  namespaceSelector: true,
+  objectSelector: true,
+  matchPolicy: true,
+  matchConditions: true,
+  reinvocationPolicy: true,
+  disableDefaultExclusions: true,
+  allowExclusions: true,
+};
+
 /**
  * Records the original number of plugins after `withPlugins` removes some. It's a symbol, so that schemas ignore it.
  */
