@@ -5,6 +5,7 @@ import { Channel, type ClientOptions, credentials, InterceptingCall } from "@grp
 import { noop } from "cockatiel";
 import type { Etcd3, IKeyValue, IOptions } from "etcd3";
 import type { ClusterConfig } from "./config.ts";
+import { describeError, isSentByEtcd, parseAlarms } from "./error-text.ts";
 
 /** The etcd key that records the last allowed deletion. */
 const RECORD_KEY = Buffer.from("/gatewright.dev/etcd-leader-guard/last-deletion");
@@ -165,8 +166,7 @@ async function queryMember(
     const client = await connecting;
     const status = await client.maintenance.status();
     id = status.header.member_id;
-    // An alarm has the form "memberID:123 alarm:NOSPACE".
-    alarms = status.errors.flatMap((error) => /alarm:\s*(\w+)/.exec(error)?.[1] ?? []);
+    alarms = parseAlarms(status.errors);
     if (status.isLearner) return { pod, id, problem: "is a learner" };
     const { kvs } = await client.kv.range({ key: RECORD_KEY });
     // This list is up to date, because the member has just served a linearizable read.
@@ -191,8 +191,7 @@ async function queryMember(
     const reason = describeError(error);
     if (id !== undefined) return { pod, id, alarms, problem: `has no quorum (${reason})` };
     const { GRPCUnavailableError } = await importEtcd3();
-    // A running etcd can also return UNAVAILABLE, and only the "etcdserver" prefix of its errors tells the two apart.
-    const isStopped = error instanceof GRPCUnavailableError && !/etcdserver/.test(error.message);
+    const isStopped = error instanceof GRPCUnavailableError && !isSentByEtcd(error);
     return { pod, isStopped, problem: `is not responding (${reason})` };
   }
 }
@@ -234,16 +233,4 @@ export async function moveLeader(leader: ResponsiveMember, targetID: string): Pr
   await client.maintenance.moveLeader({ targetID });
   const status = await client.maintenance.status();
   return status.leader !== id && status.leader !== NO_LEADER;
-}
-
-/** An OpenSSL error, `<thread>:error:<code>:<library>:<function>:<reason>:<file>`. Captures the reason. */
-const OPENSSL_ERROR = /[0-9A-F]+:error:[0-9A-F]+:[^:]*:[^:]*:([^:]*):.*/s;
-/** The text before the cause, such as "No connection established. Last error: " or "etcdserver: ". */
-const BEFORE_CAUSE = /^.*(?:Last error|etcdserver): /s;
-/** The text after the first clause, such as ". Resolution note: …". */
-const AFTER_CAUSE = /(?:\. |,).*/s;
-
-/** Returns the cause of a failed call to etcd in a few words. */
-export function describeError(error: unknown): string {
-  return (error as Error).message.replace(OPENSSL_ERROR, "$1").replace(BEFORE_CAUSE, "").replace(AFTER_CAUSE, "");
 }

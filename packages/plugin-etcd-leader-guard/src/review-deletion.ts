@@ -1,7 +1,7 @@
 import type { DeepReadonly, Kinds } from "@gatewright/core";
 import { BREAK_GLASS_ANNOTATION, type ClusterConfig } from "./config.ts";
+import { describeError } from "./error-text.ts";
 import {
-  describeError,
   type Member,
   moveLeader,
   NO_LEADER,

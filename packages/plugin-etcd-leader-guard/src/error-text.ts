@@ -1,0 +1,23 @@
+/** Reads the text of errors. etcd3 copies only the message of a gRPC error, and its class tells only the status. */
+
+/** An OpenSSL error, `<thread>:error:<code>:<library>:<function>:<reason>:<file>`. Captures the reason. */
+const OPENSSL_ERROR = /[0-9A-F]+:error:[0-9A-F]+:[^:]*:[^:]*:([^:]*):.*/s;
+/** The text before the cause, such as "No connection established. Last error: " or "etcdserver: ". */
+const BEFORE_CAUSE = /^.*(?:Last error|etcdserver): /s;
+/** The text after the first clause, such as ". Resolution note: …". */
+const AFTER_CAUSE = /(?:\. |,).*/s;
+
+/** Returns the cause of a failed call to etcd in a few words. */
+export function describeError(error: unknown): string {
+  return (error as Error).message.replace(OPENSSL_ERROR, "$1").replace(BEFORE_CAUSE, "").replace(AFTER_CAUSE, "");
+}
+
+/** Returns whether etcd itself sent an error. gRPC uses the same status, UNAVAILABLE, if it can't connect. */
+export function isSentByEtcd({ message }: Error): boolean {
+  return message.includes("etcdserver");
+}
+
+/** Returns the alarms among the `errors` of a member's status, which have the form "memberID:123 alarm:NOSPACE". */
+export function parseAlarms(errors: readonly string[]): string[] {
+  return errors.flatMap((error) => /alarm:\s*(\w+)/.exec(error)?.[1] ?? []);
+}
