@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { delimiter, join } from "node:path";
 import type { V1ContainerState } from "@kubernetes/client-node";
 import { expect } from "chai";
-import { after, before, describe, it } from "mocha";
+import { after, afterEach, before, describe, it } from "mocha";
 import { WebSocketServer } from "ws";
 import { createCa, issuePair } from "../../../../packages/core/test/company-pki.ts";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
@@ -24,6 +24,7 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
     const config = { clusters, contexts, users: [{ name: "a" }], "current-context": "a" };
     await folder.write("kubeconfig", JSON.stringify(config));
   });
+  afterEach(() => server.removeAllListeners("request"));
   after(() => server.close());
 
   it("also reads the log of the container before the last restart", async () => {
@@ -49,6 +50,18 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
     isWaiting = true;
     expect(await readLog({ waiting: { reason: "CrashLoopBackOff" } })).to.equal("old");
   });
+
+  for (const [what, status, body, expected] of [
+    ["the message of a Status", 403, '{"kind": "Status", "message": "User \\"a\\" \\u0026 b"}', 'User "a" & b'],
+    ["a body that is not JSON", 502, "no upstream\n", "no upstream"],
+    ["the HTTP status text after a 401", 401, "{}", "Unauthorized"],
+  ] as const) {
+    it(`rejects with ${what}`, async () => {
+      server.on("request", (_, response) => response.writeHead(status).end(body));
+      const client = await connectToPods({ cwd: folder.path() }, { kubeconfig: "kubeconfig" });
+      expect(await client.list("a", "").catch((error: Error) => error.message)).to.equal(expected);
+    });
+  }
 
   it("uses the same cluster and user as kubectl if KUBECONFIG has several files", async () => {
     const api = createHttpsServer(issuePair(createCa("CA"), "API server"), ({ headers }, response) => {

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { type IncomingMessage, request } from "node:http";
+import { type IncomingMessage, request, STATUS_CODES } from "node:http";
 import { isIP } from "node:net";
 import { type Duplex, duplexPair, finished, PassThrough } from "node:stream";
 import { text } from "node:stream/consumers";
@@ -13,6 +13,7 @@ import {
   type V1Container,
   type V1ContainerStatus,
   type V1Pod,
+  type V1Status,
 } from "@kubernetes/client-node";
 import { type ClusterOptions, toConnectOptions } from "../arguments/cluster.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -127,7 +128,7 @@ async function forwardPort(config: KubeConfig, pod: V1Pod, port: number): Promis
   // The kubelet reports errors as plain text, on a separate channel.
   const errors = new PassThrough({ encoding: "utf8" });
   errors.on("data", (message: string) => {
-    const error = /refused/i.test(message)
+    const error = isRefused(message)
       ? new ConnectionRefusedError(`port ${port} of the Pod refused the connection`)
       : new Error(message.trim());
     local.destroy(error);
@@ -159,7 +160,12 @@ function toForwardError(cause: Error): Error {
   if (message.endsWith("403")) {
     return new Error("your user needs RBAC permission to get and create pods/portforward", { cause });
   }
-  return /refused/i.test(message) ? new ConnectionRefusedError(message, { cause }) : new Error(message, { cause });
+  return isRefused(message) ? new ConnectionRefusedError(message, { cause }) : new Error(message, { cause });
+}
+
+/** Matches the text, because the kubelet forwards the container runtime's error without a code. */
+function isRefused(message: string): boolean {
+  return /refused/i.test(message);
 }
 
 async function readLog(api: CoreV1Api, pod: V1Pod): Promise<string> {
@@ -210,10 +216,18 @@ async function withReadableError<T>(pending: Promise<T>): Promise<T> {
     return await pending;
   } catch (error) {
     if (!(error instanceof ApiException)) throw error;
-    const body: unknown = error.body;
-    const json = typeof body === "string" ? body : JSON.stringify(body);
-    // Extract the `message` of the API server's Status, or fall back to the whole body.
-    const [, message = json] = /"message":"((?:[^"\\]|\\.)*)"/.exec(json) ?? [];
-    throw new Error(message.replaceAll('\\"', '"').trim(), { cause: error });
+    throw new Error(getResponseMessage(error).trim(), { cause: error });
+  }
+}
+
+/** Returns the `message` of the API server's Status, or else the whole body. */
+function getResponseMessage({ code, body }: ApiException<unknown>): string {
+  // The library passes the body as text, but drops that of a 401.
+  if (typeof body !== "string") return STATUS_CODES[code] ?? `HTTP ${code}`;
+  try {
+    const { message } = JSON.parse(body) as V1Status;
+    return typeof message === "string" ? message : body;
+  } catch {
+    return body;
   }
 }
