@@ -168,7 +168,7 @@ function addDenial(denials: Denial[], message: string, { field, ...details }: De
 
 /**
  * Returns the text of a denial for the user: first the denied field, then the message. The field is left out if the
- * message already names it.
+ * message already names it. The server's response and the CLI both show this text, so change the wording only here.
  * @internal
  */
 export function formatDenial({ message, field }: Pick<Denial, "message" | "field">): string {

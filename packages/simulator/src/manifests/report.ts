@@ -16,7 +16,10 @@ export interface ReviewMessage {
   readonly enforcement: "enforce" | "warn" | "audit";
   /** Set if the message is about the Pods that a workload will create, and not about the workload itself. */
   readonly ofPods?: true;
-  /** For `change` and `unknown`, the plugin is the subject of the sentence: `would change spec.replicas`. */
+  /**
+   * The complete text. A `denial` has the server's wording, which already includes the field. For `change` and
+   * `unknown`, the plugin is the subject of the sentence: `would change spec.replicas`.
+   */
   readonly message: string;
   /** `spec.template.spec.containers[0].securityContext` */
   readonly field?: string;

@@ -96,7 +96,7 @@ function describeCall({ outcome }: Call): DraftMessage[] {
 function describeDenial(denial: Outcome["denials"][number]): DraftMessage {
   const { plugin, message, field, retryAfterSeconds } = denial;
   const source = { plugin, enforcement: "enforce", ...(field !== undefined && { field }) } as const;
-  if (!isUndecided(denial)) return { kind: "denial", ...source, message };
+  if (!isUndecided(denial)) return { kind: "denial", ...source, message: formatDenial(denial) };
   const isFailure = retryAfterSeconds === undefined;
   const reason = isFailure ? "failed" : "asks to try again later";
   return { kind: "unknown", ...source, message: `${reason}: ${message}`, isFailure };
@@ -140,8 +140,7 @@ function describeUncertainCall(call: Call): DraftMessage[] {
   return describeCall(call)
     .filter(({ enforcement }) => enforcement === "enforce")
     .map(({ kind, message, ...source }) => {
-      const { field } = source;
-      const text = kind === "denial" ? `would deny: ${formatDenial({ message, ...(field && { field }) })}` : message;
+      const text = kind === "denial" ? `would deny: ${message}` : message;
       return { ...source, kind: kind === "warning" ? kind : "unknown", message: `${text}; ${call.uncertainty}` };
     });
 }

@@ -89,7 +89,7 @@ describe("gatewright review, for a folder with a kustomization", () => {
       errors: [],
       results: [
         ["CREATE Service shop/my-web"],
-        ["CREATE Deployment shop/my-web", "k8s/prod/kustomization.yaml:1 too many"],
+        ["CREATE Deployment shop/my-web", "k8s/prod/kustomization.yaml:1 spec.replicas: too many"],
       ],
     });
   });
@@ -102,14 +102,16 @@ describe("gatewright review, for a folder with a kustomization", () => {
     });
     const { results } = await review("sidecar");
     expect(results[1]?.slice(1)).to.have.members([
-      "sidecar/kustomization.yaml:1 no tag",
-      "k8s/base/web.yaml:13 no tag",
+      "sidecar/kustomization.yaml:1 spec.template.spec.containers[0].image: no tag",
+      "k8s/base/web.yaml:13 spec.template.spec.containers[1].image: no tag",
     ]);
   });
 
   it("reviews the changes since the version of --old", async () => {
     const { results } = await review("k8s", "--old", "git:main");
-    expect(results).to.deep.equal([["UPDATE Deployment shop/my-web", "k8s/prod/kustomization.yaml:1 too many"]]);
+    expect(results).to.deep.equal([
+      ["UPDATE Deployment shop/my-web", "k8s/prod/kustomization.yaml:1 spec.replicas: too many"],
+    ]);
   });
 
   it("reports a kustomization that cannot be built", async () => {

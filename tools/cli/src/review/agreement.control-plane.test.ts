@@ -1,7 +1,6 @@
 import { join } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
-import { formatDenial } from "@gatewright/core/review";
 import { inspectConfigFile } from "@gatewright/server/config";
 import { applyDefaults } from "@gatewright/simulator";
 import type { ObjectReview } from "@gatewright/simulator/manifests";
@@ -99,7 +98,7 @@ function toReviewResult({ result, messages, patch }: ObjectReview, apiServerMess
   const enforced = own.filter((ownMessage) => ownMessage.enforcement === "enforce");
   const denials = enforced.filter(({ kind }) => kind === "denial" || kind === "unknown");
   const texts = [...Map.groupBy(denials, ({ plugin }) => plugin).values()].map((ofPlugin) =>
-    ofPlugin.map(formatDenial).join("; "),
+    ofPlugin.map(({ message }) => message).join("; "),
   );
   const warnings = own.flatMap(({ kind, plugin, enforcement, message: text }) =>
     enforcement === "warn" ? [`${plugin}: ${text}`] : kind === "warning" ? [text] : [],

@@ -1,4 +1,3 @@
-import { formatDenial } from "@gatewright/core/review";
 import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
 import { oneLine, type Paint, type Style } from "../../terminal/output.ts";
 import { formatName } from "./list-problems.ts";
@@ -73,7 +72,7 @@ function formatPlace({ file, line, column }: Place): string {
 
 function formatMessage(
   object: ObjectReview,
-  { kind, plugin, enforcement, message, field, place }: ReviewMessage,
+  { kind, plugin, enforcement, message, place }: ReviewMessage,
   paint: Paint,
 ): string {
   const isEnforced = enforcement === "enforce";
@@ -83,9 +82,8 @@ function formatMessage(
   const heading = `${paint(style, mark)} ${formatPlace(place)}  ${objectLabel}  ${pluginLabel}`;
   // These messages start with a verb, such as "changes", so they continue the line after the plugin's name.
   if (kind === "change" || kind === "unknown") return `${heading} ${oneLine(message)}`;
-  const text = formatDenial({ message, ...(field !== undefined && { field }) });
   const prefix = !isEnforced && kind === "denial" ? "would deny: " : "";
-  return `${heading}\n    ${prefix}${oneLine(text)}`;
+  return `${heading}\n    ${prefix}${oneLine(message)}`;
 }
 
 function formatSummary(objects: readonly ObjectReview[], errorCount: number, paint: Paint): string {

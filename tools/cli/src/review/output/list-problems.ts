@@ -1,4 +1,3 @@
-import { formatDenial } from "@gatewright/core/review";
 import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
 
 /** A plugin's message about an object, in the form in which a CI system shows it. */
@@ -49,11 +48,9 @@ function getLevel({ kind, enforcement }: ReviewMessage): Problem["level"] {
   return enforcement === "warn" || kind === "warning" ? "warning" : "error";
 }
 
-function getText({ kind, plugin, enforcement, message, field }: ReviewMessage): string {
+function getText({ kind, plugin, enforcement, message }: ReviewMessage): string {
   // Prefix these messages with the plugin, because they start with a verb, such as "changes".
   const startsWithVerb = kind === "change" || kind === "unknown";
-  const text = startsWithVerb
-    ? `${plugin} ${message}`
-    : formatDenial({ message, ...(field !== undefined && { field }) });
+  const text = startsWithVerb ? `${plugin} ${message}` : message;
   return enforcement === "enforce" ? text : `${text} (enforcement: ${enforcement})`;
 }

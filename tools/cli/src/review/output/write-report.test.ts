@@ -40,7 +40,10 @@ const report: ReviewReport = {
     review(
       "api",
       "denied",
-      message({ field: "spec.template.spec.securityContext.runAsUser" }),
+      message({
+        message: "spec.template.spec.securityContext.runAsUser: runs as root",
+        field: "spec.template.spec.securityContext.runAsUser",
+      }),
       message({ message: 'image "a:1, 100%"\n<b>\u0007 & \r\n::error::x' }),
     ),
     review("web", "unknown", message({ kind: "unknown", message: "reads v1/namespaces, and none are given" })),

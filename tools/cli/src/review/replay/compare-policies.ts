@@ -1,6 +1,5 @@
 import type { AdmissionRequest, PatchOperation } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
-import { formatDenial } from "@gatewright/core/review";
 import { redactPatch } from "@gatewright/inspector";
 import { formatPatch } from "@gatewright/simulator/manifests";
 import type { RecordedRequest } from "./group-reviews.ts";
@@ -98,16 +97,12 @@ function without<T>(list: readonly T[], others: readonly T[]): T[] {
 }
 
 function listEnforcedDenials({ messages }: PolicyResult): Reason[] {
-  return messages.filter(({ kind, enforcement }) => kind === "denial" && enforcement === "enforce").map(toReason);
+  return messages
+    .filter(({ kind, enforcement }) => kind === "denial" && enforcement === "enforce")
+    .map(({ plugin, message }) => ({ plugin, message }));
 }
 
-function toReason({ plugin, message, field }: PolicyMessage): Reason {
-  return { plugin, message: formatDenial({ message, ...(field !== undefined && { field }) }) };
-}
-
-function describeMessage(policyMessage: PolicyMessage, when: "now" | "no longer"): Reason {
-  const { kind, enforcement } = policyMessage;
-  const { plugin, message } = toReason(policyMessage);
+function describeMessage({ kind, plugin, enforcement, message }: PolicyMessage, when: "now" | "no longer"): Reason {
   const verb = { denial: "denies", warning: "warns", change: "changes", unknown: "fails" }[kind];
   const level = enforcement === "enforce" ? "" : ` (enforcement: ${enforcement})`;
   return { plugin, message: `${when} ${verb}${level}: ${message}` };
