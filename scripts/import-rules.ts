@@ -27,7 +27,7 @@ const nodeBuiltin = `^(?:node:)?${matchAny(builtinModules)}$`;
 function createCoreRules(): IForbiddenRuleType[] {
   const entries = ["index.ts", "browser.ts"].map((file) => `${coreSource}${file}$`);
   const folders = coreFolders.map((folder) => `${coreSource}${folder}/`);
-  const innermost = ["errors.ts", "glob.ts", "logger.ts", "suggest.ts", "watchdog-types.ts"].map(
+  const innermost = ["errors.ts", "glob.ts", "logger.ts", "repeat-filter.ts", "suggest.ts", "watchdog-types.ts"].map(
     (file) => `${coreSource}${file}$`,
   );
   return [...folders, innermost].map((from, index) => ({
