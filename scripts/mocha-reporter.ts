@@ -8,6 +8,8 @@ const MAX_ERROR_LENGTH = 300;
 export interface TestEvent {
   event: "pass" | "fail" | "pending" | "end";
   file: string;
+  /** The titles of the enclosing suites. */
+  suite: string;
   title: string;
   /** The first line of the error, if the test failed. */
   error?: string | undefined;
@@ -20,8 +22,10 @@ export default class Reporter extends Mocha.reporters.Base {
     super(runner, options);
     let file = "";
     let startedAt = 0;
-    const send = (event: TestEvent["event"], title = "", error?: string) =>
-      process.send?.({ event, file, title, error, ms: performance.now() - startedAt } satisfies TestEvent);
+    const send = (event: TestEvent["event"], test?: Mocha.Test, error?: string) => {
+      const [suite, title] = [test?.parent?.fullTitle() ?? "", test?.title ?? ""];
+      process.send?.({ event, file, suite, title, error, ms: performance.now() - startedAt } satisfies TestEvent);
+    };
     runner.on("suite", ({ parent, file: path = "" }) => {
       const suiteFile = relative("", path);
       // Mocha has no event for a new file, so detect it by its first top-level suite.
@@ -34,7 +38,7 @@ export default class Reporter extends Mocha.reporters.Base {
       // `scripts/test.ts` skips a file with a dry run, in which mocha would report every test as passed.
       const reportedEvent = options.dryRun ? "pending" : event;
       runner.on(event, (test: Mocha.Test, error?: Error) =>
-        send(reportedEvent, test.fullTitle(), error?.message?.split("\n")[0]?.slice(0, MAX_ERROR_LENGTH)),
+        send(reportedEvent, test, error?.message?.split("\n")[0]?.slice(0, MAX_ERROR_LENGTH)),
       );
     }
     runner.once("end", () => {

@@ -1,23 +1,23 @@
 /**
  * Builds the packages, then runs groups of checks and tests in parallel: `node scripts/test.ts check unit`.
- * The last line is `N passed, N failed`. `, N skipped` can follow.
+ * With `--timings`, it also prints the duration of each job and test file. The last line is `N passed, N failed`.
+ * `, N skipped` can follow.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { delimiter, dirname, resolve, sep } from "node:path";
+import { parseArgs } from "node:util";
 import { findPromtool } from "./find-promtool.ts";
 import type { TestEvent } from "./mocha-reporter.ts";
 import { findNode, nodeVersions } from "./node-versions.ts";
 import { isUnitTest } from "./test-kinds.ts";
+import { isReadme, type Job as JobDescription, TestProgress } from "./test-progress.ts";
 
-interface Job {
-  name: string;
+interface Job extends JobDescription {
   command: string;
   args: string[];
-  /** Precedes the job's name and its test files in the output. */
-  prefix?: string;
   env?: NodeJS.ProcessEnv;
 }
 
@@ -27,13 +27,15 @@ const INSTALL_TESTS = "test/e2e/src/packages";
 /** This file takes longer than all other README tests combined, so it runs in its own process. */
 const COMMANDS_TEST = "test/e2e/src/readme/commands.test.ts";
 
+/** After this long without output, the running jobs are listed. */
+const SILENCE_MS = 45_000;
+
 const testFiles = globSync(
   "{examples/{injector,operator,recipes,server},packages,extras,scripts,test,tools}/**/*.test.ts",
   {
     exclude: (name) => name === "node_modules" || name === "dist",
   },
 );
-const isReadme = (file: string) => file.startsWith("test/e2e/src/readme/");
 const isOther = (file: string) => !isUnitTest(file) && !isReadme(file);
 
 const counts = { pass: 0, fail: 0, pending: 0 };
@@ -66,9 +68,12 @@ const groups = {
   others: () => toFolderJobs(testFiles.filter(isOther), { skip: lacksControlPlane() }),
 };
 
-const chosenGroups = process.argv.slice(2) as (keyof typeof groups)[];
+const { values: flags, positionals } = parseArgs({ allowPositionals: true, options: { timings: { type: "boolean" } } });
+const chosenGroups = positionals as (keyof typeof groups)[];
 
-const formatTiming = (name: string, ms: number) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${name}`;
+function printTiming(name: string, ms: number): void {
+  if (flags.timings) console.log(`${(ms / 1000).toFixed(1).padStart(6)} s  ${name}`);
+}
 
 const toScriptJob = (name: string): Job => ({ name, command: "npm", args: ["run", name] });
 
@@ -76,7 +81,7 @@ const toScriptJob = (name: string): Job => ({ name, command: "npm", args: ["run"
 function toMochaJob(name: string, files: readonly string[], { skip }: { skip: boolean }): Job {
   const args = ["node_modules/mocha/bin/mocha.js", "--reporter", "scripts/mocha-reporter.ts"];
   if (skip) args.push("--dry-run");
-  return { name, command: process.execPath, args: [...args, ...files] };
+  return { name, files, command: process.execPath, args: [...args, ...files] };
 }
 
 /** Returns a folder such as `packages/core/src` or `test/e2e/src/readme`, also for a file in a subfolder. */
@@ -117,7 +122,8 @@ function toUnitJobsOnNode(version: string): Job[] {
 }
 
 /** Runs a job, records its test results, and prints its output if it fails. Returns whether it succeeded. */
-async function runJob({ name, command, args, prefix = "", env }: Job): Promise<boolean> {
+async function runJob(job: Job, progress?: TestProgress): Promise<boolean> {
+  const { name, command, args, prefix = "", env } = job;
   const startedAt = performance.now();
   const child = spawn(command, args, {
     stdio: ["ignore", "pipe", "pipe", "ipc"],
@@ -135,22 +141,26 @@ async function runJob({ name, command, args, prefix = "", env }: Job): Promise<b
     stream?.setEncoding("utf8").on("data", (text: string) => (output += text));
   }
   const failed: string[] = [];
-  child.on("message", ({ event, file: path, title, error, ms }: TestEvent) => {
-    const file = prefix + path;
+  child.on("message", (test: TestEvent) => {
+    const { event, error, ms } = test;
+    const file = prefix + test.file;
+    const title = `${test.suite} ${test.title}`.trim();
     // Repeat the error in the summary, because CI may keep only the end of the log.
     if (event === "fail") failed.push(`${file}: ${title}\n        ${error}`);
     if (event === "pending") skippedTests.push(`${file}: ${title}`);
     if (event !== "end") {
       counts[event]++;
+      progress?.addTest(job, test);
       return;
     }
     durations.push({ file, ms });
-    console.log(formatTiming(file, ms));
+    printTiming(file, ms);
   });
   const [code] = (await once(child, "close")) as [number | null];
-  console.log(formatTiming(`${prefix}${name}: ${code === 0 ? "ok" : "FAILED"}`, performance.now() - startedAt));
+  printTiming(`${prefix}${name}: ${code === 0 ? "ok" : "FAILED"}`, performance.now() - startedAt);
+  progress?.finishJob(job, { hasSucceeded: code === 0 });
   if (code === 0) return true;
-  console.log(output);
+  console.log(`\n${prefix}${name} failed:\n${output}`);
   // A script reports no tests, and mocha can crash, so count the job itself as a failure.
   if (failed.length === 0) {
     failed.push(prefix + name);
@@ -198,10 +208,8 @@ async function prepareBinaries(): Promise<void> {
 process.on("exit", (code) => {
   // Count a crash of this script as a failure.
   if (code !== 0 && counts.fail === 0) counts.fail++;
-  if (durations.length > 0) console.log("\nThe slowest test files:");
-  for (const { file, ms } of durations.toSorted((a, b) => b.ms - a.ms).slice(0, 10)) {
-    console.log(formatTiming(file, ms));
-  }
+  if (flags.timings) console.log("\nThe slowest test files:");
+  for (const { file, ms } of durations.toSorted((a, b) => b.ms - a.ms).slice(0, 10)) printTiming(file, ms);
   console.log("");
   if (controlPlaneDescription !== undefined) console.log(`The tests used ${controlPlaneDescription}.`);
   if (skipReason !== undefined) {
@@ -223,8 +231,20 @@ if (chosenGroups.includes("readme") || chosenGroups.includes("others")) {
   });
 }
 const queue = chosenGroups.flatMap((name) => groups[name]());
+const runningJobs = new Set<Job>();
+const reminder = setInterval(() => {
+  console.log(`Still running: ${[...runningJobs].map(({ prefix = "", name }) => prefix + name).join(", ")}`);
+}, SILENCE_MS).unref();
+const testProgress = new TestProgress(queue, (line) => {
+  console.log(line);
+  reminder.refresh();
+});
 const runQueuedJobs = async () => {
-  for (let job = queue.shift(); job !== undefined; job = queue.shift()) await runJob(job);
+  for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
+    runningJobs.add(job);
+    await runJob(job, testProgress);
+    runningJobs.delete(job);
+  }
 };
 // Run one more job than there are cores, because tests often wait, for example for an API server.
 await Promise.all(Array.from({ length: Math.min(4, availableParallelism() + 1) }, runQueuedJobs));

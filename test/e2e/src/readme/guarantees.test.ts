@@ -41,7 +41,7 @@ const addsLabel = definePlugin({
   },
 });
 
-describe("a server, as README.md guarantees,", () => {
+describe("as README.md guarantees, a server", () => {
   const bed = useTestBed();
 
   for (const [failurePolicy, exitCode] of [
