@@ -5,11 +5,12 @@ import { dirname, join, parse, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { benchApiServer } from "./api-server.ts";
 import { createCertificate } from "./certificate.ts";
+import { benchEveryday } from "./cpu/everyday.ts";
 import { benchCpu, benchFeatures } from "./cpu/sections.ts";
 import { benchExampleServer } from "./example-server.ts";
 import { buildCommit, REPOSITORY } from "./other-checkout.ts";
 import { installPeers } from "./peers/install.ts";
-import { benchPeers } from "./peers/peers.ts";
+import { benchPeers, createControllerRuntimeVariant } from "./peers/peers.ts";
 import { benchPromises } from "./promises.ts";
 import { cores } from "./server-process.ts";
 import { benchStartup } from "./start.ts";
@@ -24,6 +25,7 @@ const SECTIONS = {
   startup: "startup time",
   cpu: "CPU time and peak memory of one validator, one mutator and five mutators",
   peers: "one validator and one mutator, compared with controller-runtime and Pepr",
+  everyday: "CPU time at ten reviews a second, from a cold start; with --peers, also of controller-runtime",
   features: "the cost of the watchdog, idle plugins and the inspector",
   waiting: "throughput of a plugin that awaits 20 ms",
   recovery: "throughput before and after one slow review",
@@ -40,7 +42,7 @@ const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${n
 const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--rounds N] [--seconds N] [--out FILE]
 
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
-  --against COMMIT  also measures the packages of this commit, in startup, cpu, recovery and example
+  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, recovery and example
   --peers           adds the peers section, which requires Go, and draws docs/benchmark.svg (or an SVG next to --out)
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
   --rounds N        measured rounds; new processes are warmed up after every three (default 6)
@@ -105,6 +107,7 @@ function createRunners(folder: string, rounds: number, seconds: number): Record<
     startup: () => benchStartup(other, certificate, rounds * 2, log),
     cpu: () => benchCpu(other, options),
     peers: () => benchPeers(folder, getChartFile(), options),
+    everyday: () => benchEveryday(other, values.peers ? [createControllerRuntimeVariant()] : [], options),
     features: () => benchFeatures(options),
     waiting: () => benchWaitingPlugin(certificate, { rounds, seconds }, log),
     recovery: () => benchRecovery(other, certificate, log),

@@ -29,7 +29,7 @@ interface Target {
   secondsPerReview: number;
 }
 
-const FIRST_PORT = 19_443;
+export const FIRST_PORT = 19_443;
 
 /** The number of rounds with the same processes and hash seed. `startServer` explains the seed. */
 const ROUNDS_PER_PROCESS = 3;

@@ -33,7 +33,7 @@ export async function benchPeers(tempFolder: string, chartFile: string, options:
   ].join("\n");
 }
 
-function createControllerRuntimeVariant(): Variant {
+export function createControllerRuntimeVariant(): Variant {
   const folder = getPeerFolder("controller-runtime");
   const version = /controller-runtime v(\S+)/.exec(readFileSync(join(folder, "go.mod"), "utf8"))?.[1];
   const name = `controller-runtime ${version}`;
