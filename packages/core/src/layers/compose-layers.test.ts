@@ -7,7 +7,7 @@ import { useServers, WEBHOOK } from "../../test/servers.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 
 const page = readFileSync(new URL("../../../../docs/architecture.md", import.meta.url), "utf8");
-const table = /^## Request lifecycle\n.*?(\|.*?)\n\n/ms.exec(page)?.[1] ?? "";
+const table = /^## Request lifecycle\n[^|]*(\|.*?)\n\n/ms.exec(page)?.[1] ?? "";
 const documentedFiles = table.match(/[\w-]+\/[\w-]+\.ts/g) ?? [];
 
 /** Returns the source files of core on the current stack, from the outermost to the innermost. */
