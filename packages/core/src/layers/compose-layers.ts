@@ -28,7 +28,7 @@ export type AroundReview = (
   next: () => Promise<Outcome>,
 ) => Promise<Outcome>;
 
-/** What a server adds to its reviews. Tests, the CLI and the self-test run without these layers. @internal */
+/** What a server adds to its reviews. Offline reviews and the self-test run without these layers. @internal */
 export interface ServerLayerOptions {
   readonly metrics: Metrics;
   readonly log: Logger;
