@@ -166,7 +166,8 @@ describe("handling of Object.prototype names, such as constructor", () => {
     const keys = generateKeyPairSync("ec", { namedCurve: "P-256" });
     const signedBy = [{ publicKey: keys.publicKey.export({ type: "spki", format: "pem" }) }];
     const config = { rules: [{ images: ["127.0.0.1:1/shop"], signedBy }] };
-    await assertNamesAreData(await loadPlugin("image-signatures"), toScenarios({ config, allowed: [pod] }));
+    const plugin = await load("extras/plugin-image-signatures/src/index");
+    await assertNamesAreData(plugin, toScenarios({ config, allowed: [pod] }));
   });
 
   it("treats them as data in etcd-leader-guard, for a Pod that isn't a member", async () => {
