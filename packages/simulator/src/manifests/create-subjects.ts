@@ -225,7 +225,7 @@ function createRecordedSubject(source: SourceObject, userInfo: UserInfo | undefi
 /** Returns the subject for an invalid AdmissionReview. Its request is only a placeholder, and isn't reviewed. */
 function createUnreadableSubject(source: SourceObject, error: unknown): Subject {
   const reason = error instanceof Error ? error.message : String(error);
-  const message = `cannot read this AdmissionReview: ${reason}`;
+  const message = `cannot read this request: ${reason}`;
   return {
     request: createRequest({
       operation: "CREATE",

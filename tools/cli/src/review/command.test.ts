@@ -113,7 +113,7 @@ note  webhook a.example.com was skipped for Pod default/a and 2 more: ${reason}
     const text = `${pod("a", NONROOT)}---\n{kind: AdmissionReview}`;
     const [good, bad] = await reviewJson(runAsNonRoot, ["-"], text);
     expect([good?.result, bad?.result, bad?.place.line]).to.deep.equal(["allowed", "unknown", 9]);
-    expect(bad?.messages[0]?.message).to.match(/^cannot read this AdmissionReview: apiVersion must/);
+    expect(bad?.messages[0]?.message).to.match(/^cannot read this request: invalid AdmissionReview: apiVersion /);
   });
 
   describe("for a workload", () => {
