@@ -47,6 +47,7 @@ PluginTester.run("run-as-nonroot", plugin, {
     sets("a Pod with uid 0, which asks for root", root, asksForRoot),
     sets("a Pod in which one container asks for root and another sets nothing", {}, defaults, [asksForRoot, {}]),
     sets("a Pod with a container that sets runAsNonRoot: false, but no uid", {}, defaults, [{ runAsNonRoot: false }]),
+    sets("a Pod without containers, to which a later webhook may add some", {}, defaults, []),
     {
       ...sets("a Pod in which only some containers are non-root, with a warning", {}, defaults, [imageUser, {}, uid7]),
       warnings: [
@@ -99,6 +100,12 @@ PluginTester.run("run-as-nonroot", plugin, {
       [root, {}, imageUser],
       "containers[1].securityContext.runAsUser",
       CONFLICT,
+    ),
+    denies(
+      "a Pod whose only container has uid 0, but not runAsNonRoot: false",
+      [{}, root],
+      "containers[0].securityContext.runAsUser",
+      INHERITED,
     ),
     {
       name: "a Pod with uid 0 in containers and init containers, with all fields in one response",
@@ -167,6 +174,7 @@ PluginTester.run("run-as-nonroot: options", plugin, {
       pointer: "/skippedNamespaces/0",
       message: "must be the name of a namespace, without wildcards",
     },
+    { config: { strict: "false" }, pointer: "/strict", message: /boolean/ },
     { config: { stict: true }, pointer: "/stict", message: /did you mean "strict"/ },
   ],
 });
@@ -253,6 +261,12 @@ PluginTester.run("run-as-nonroot: ephemeral containers", plugin, {
       message: INHERITED,
     },
     {
+      name: "an ephemeral container with uid 0 that was changed to runAsNonRoot: true",
+      request: debugRequest(defaults, [asksForRoot], [{ runAsNonRoot: true, runAsUser: 0 }]),
+      field: inEphemeral(0),
+      message: CONFLICT,
+    },
+    {
       name: "an ephemeral container that inherits runAsNonRoot: true and uid 0",
       request: debugRequest({ runAsNonRoot: true, runAsUser: 0 }, [], [{}]),
       field: inEphemeral(0),
@@ -293,6 +307,16 @@ PluginTester.run("run-as-nonroot: warnings", plugin, {
       { ...adds("NET_ADMIN"), ...asksForRoot },
       {},
     ]),
+    sets("a container with runAsNonRoot: true and a uid, without a warning about its image's user", {}, defaults, [
+      { runAsNonRoot: true, runAsUser: 7 },
+      {},
+    ]),
+    {
+      name: "a Pod with nodeName in which only some containers have a uid, with a warning",
+      request: creates(withSpec({ nodeName: "node-1" } as PodSecurity, pod({}, [uid7, {}]))),
+      object: withSpec({ nodeName: "node-1" } as PodSecurity, pod(defaults, [uid7, {}])),
+      warnings: [/even if kubectl debug node created it/],
+    },
     {
       name: "the Pod of kubectl debug node, with a warning that names a namespace for root",
       request: creates(createPod(debugging)),
@@ -317,6 +341,14 @@ PluginTester.run("run-as-nonroot: warnings", plugin, {
     {
       name: "a container with NET_ADMIN and a uid from the Pod, without a warning",
       request: creates(pod({ runAsNonRoot: true, runAsUser: 7 }, [adds("NET_ADMIN")])),
+    },
+  ],
+  denies: [
+    {
+      name: "uid 0 beside a container with NET_ADMIN, without a warning",
+      request: creates(pod(defaults, [root, adds("NET_ADMIN")])),
+      message: INHERITED,
+      warnings: [],
     },
   ],
 });
@@ -357,6 +389,16 @@ PluginTester.run("run-as-nonroot: Windows", plugin, {
     "the affinity excludes Windows": affinity([[OS, "NotIn", "windows"]]),
     "the affinity excludes one Windows build": affinity([[BUILD, "NotIn", "10.0.17763"]]),
     "the affinity excludes all Windows builds": affinity([[BUILD, "DoesNotExist"]]),
+    "it has only Pod affinity": { affinity: { podAntiAffinity: {} } },
+    "its affinity selects a node by name, as in a DaemonSet": {
+      affinity: {
+        nodeAffinity: {
+          requiredDuringSchedulingIgnoredDuringExecution: {
+            nodeSelectorTerms: [{ matchFields: [{ key: "metadata.name", operator: "In", values: ["node-1"] }] }],
+          },
+        },
+      },
+    } satisfies PodSecurity,
     "spec.os is linux": { os: { name: "linux" }, ...affinity([[OS, "In", "windows"]]) },
   }).map(([by, spec]) => ({
     name: `a Pod that can run on Linux, because ${by}`,
