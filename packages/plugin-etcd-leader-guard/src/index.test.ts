@@ -1,5 +1,9 @@
-import { createFakeCluster, deletes, evicts, PluginTester } from "@gatewright/testing";
-import { createPod } from "../test/guarded-etcd.ts";
+import { mock } from "node:test";
+import { admit, createFakeCluster, createPipeline, deletes, evicts, PluginTester } from "@gatewright/testing";
+import { expect } from "chai";
+import { afterEach, beforeEach, describe, it } from "mocha";
+import { type ClusterInput, createPod } from "../test/guarded-etcd.ts";
+import { type StubbedEtcd, stubEtcd } from "../test/stub-etcd.ts";
 import guard from "./index.ts";
 
 // No etcd listens at these URLs, so the plugin denies each deletion that it checks.
@@ -59,6 +63,7 @@ PluginTester.run("etcd-leader-guard when etcd is unreachable", guard, {
       }),
       config,
     },
+    { name: "the eviction of a Pod that no longer exists", request: evicts(createPod("etcd-4")), config },
     { name: "the deletion of a terminated Pod", request: deletes(createPod("etcd-1")), config },
     {
       name: "the eviction of a Pod with the break-glass annotation",
@@ -143,4 +148,95 @@ PluginTester.run("etcd-leader-guard when etcd is unreachable", guard, {
       message: /keyFile/,
     },
   ],
+});
+
+describe("etcd-leader-guard's webhook", () => {
+  it("must receive the requests in etcd's namespace, so that a registration can't exclude it", async () => {
+    const connection = createFakeCluster({ objects: namespaces });
+    const webhooks = { "etcd.example.com": { plugins: [guard(config)] } };
+    const { reviewers, close } = await createPipeline({ webhooks, cluster: connection });
+    await close();
+    await connection.close();
+    expect(reviewers.get("/validate/etcd.example.com")?.endpoint.mustReceive?.namespaces).to.deep.equal(["etcd"]);
+  });
+});
+
+describe("etcd-leader-guard when etcd is healthy", () => {
+  let etcd: StubbedEtcd;
+  beforeEach(() => {
+    etcd = stubEtcd();
+  });
+  afterEach(() => mock.restoreAll());
+
+  const leader = createPod("etcd-0");
+  const follower = createPod("etcd-1");
+  const connect = (...others: ReturnType<typeof createPod>[]) =>
+    createFakeCluster({ objects: [...namespaces, ...others, leader, follower, createPod("etcd-2")] });
+  const configure = (overrides: Partial<ClusterInput> = {}) => ({
+    ...cluster,
+    members: Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint])),
+    ...overrides,
+  });
+  const review = (request: ReturnType<typeof deletes>, overrides?: Partial<ClusterInput>) =>
+    admit([guard({ clusters: [configure(overrides)] })], request, { cluster: () => connect() });
+
+  it("denies the deletion of the leader by default", async () => {
+    const { status } = await review(deletes(leader));
+    expect(status?.message).to.include("pod etcd-0 is the leader; 3 of 3 voters are healthy. First transfer");
+    expect(etcd).to.include({ leaderId: "1", recordCount: 0 });
+  });
+
+  const removals = {
+    "a deletion": deletes(leader),
+    "an eviction": evicts(leader),
+    "an eviction with a grace period": evicts(leader, { deleteOptions: { gracePeriodSeconds: 5 } }),
+  };
+  for (const [name, request] of Object.entries(removals)) {
+    it(`records ${name} and moves the leadership, with leader: transfer`, async () => {
+      const { allowed, warnings } = await review(request, { leader: "transfer" });
+      expect(allowed).to.equal(true);
+      expect(warnings).to.deep.equal(['etcd cluster "main": the leadership was moved to etcd-1']);
+      expect(etcd).to.include({ leaderId: "2", recordCount: 1 });
+    });
+  }
+
+  const dryRuns = {
+    "a dry run of a deletion": deletes(leader, { dryRun: true }),
+    "an eviction whose body asks for a dry run": evicts(leader, { deleteOptions: { dryRun: ["All"] } }),
+  };
+  for (const [name, request] of Object.entries(dryRuns)) {
+    it(`allows ${name} without changing etcd`, async () => {
+      expect(await review(request, { leader: "transfer" })).to.include({ allowed: true });
+      expect(etcd).to.include({ leaderId: "1", recordCount: 0 });
+    });
+  }
+
+  it("ignores the Pods of another namespace's etcd cluster, although they have the same names", async () => {
+    const plugin = guard({ clusters: [configure({ name: "shop", namespace: "shop" }), configure()] });
+    const inShop = (name: string) => createPod(name, { namespace: "shop" });
+    const request = deletes(inShop("etcd-1"));
+    const { status } = await admit([plugin], request, { cluster: () => connect(inShop("etcd-0"), inShop("etcd-1")) });
+    expect(status?.message).to.include("Pod etcd-2 does not exist.");
+  });
+
+  it("checks ten requests at a time, and denies an eleventh", async () => {
+    const connection = connect();
+    const webhooks = { "etcd.example.com": { plugins: [guard({ clusters: [configure()] })] } };
+    const pipeline = await createPipeline({ webhooks, cluster: connection });
+    try {
+      for (const burst of ["the first burst", "the next burst"]) {
+        const { promise, resolve: respond } = Promise.withResolvers<void>();
+        etcd.available = promise;
+        const reviews = Array.from({ length: 11 }, () => admit(pipeline, deletes(follower)));
+        const { status } = await Promise.race(reviews);
+        respond();
+        const allowedCount = (await Promise.all(reviews)).filter(({ allowed }) => allowed).length;
+        expect(status?.message, burst).to.include("there are too many requests");
+        expect(allowedCount, burst).to.equal(10);
+      }
+    } finally {
+      await pipeline.close();
+      await connection.close();
+    }
+  });
 });

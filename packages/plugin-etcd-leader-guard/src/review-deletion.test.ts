@@ -2,7 +2,8 @@ import { expect } from "chai";
 import type { Etcd3, IKeyValue } from "etcd3";
 import { describe, it } from "mocha";
 import { createPod } from "../test/guarded-etcd.ts";
-import type { Member, ResponsiveMember } from "./etcd.ts";
+import type { ClusterConfig } from "./config.ts";
+import { type Member, NO_LEADER, type ResponsiveMember } from "./etcd.ts";
 import { reviewDeletion, toPod } from "./review-deletion.ts";
 
 const creationTimestamp = "2026-01-02T03:04:05Z";
@@ -24,22 +25,58 @@ function healthy(pod: string, more: Partial<ResponsiveMember> = {}): ResponsiveM
   };
 }
 
+/** Returns a member's Pod, whose uid is its name. */
+function memberPod(name: string, metadata: object = {}, status: object = {}) {
+  return toPod(createPod(name, { uid: name, creationTimestamp, ...metadata }, status) as never);
+}
+
+interface Situation {
+  readonly isDryRun?: boolean;
+  readonly leader?: ClusterConfig["leader"];
+  /** The status of all Pods, unless `pods` is set. */
+  readonly status?: object;
+  /** The cached Pods. By default, there is one for each member. */
+  readonly pods?: readonly ReturnType<typeof toPod>[];
+}
+
+function review(name: string, members: readonly Member[], situation: Situation = {}) {
+  const { isDryRun = true, leader = "transfer", status } = situation;
+  const pods = situation.pods ?? members.map(({ pod }) => memberPod(pod, {}, status));
+  const config = { name: "main", namespace: "etcd", members: { "etcd-0": "http://etcd-0:2379" }, leader };
+  return reviewDeletion({ pod: memberPod(name, {}, status), pods, members, config, isDryRun });
+}
+
 /** Returns the reason why a Pod cannot be deleted, or undefined. */
-async function getDenial(name: string, members: readonly Member[], { isDryRun = true, status = {} } = {}) {
-  const pods = members.map(({ pod }) => toPod(createPod(pod, { uid: pod, creationTimestamp }, status) as never));
-  const pod = pods.find((candidate) => candidate.name === name) as ReturnType<typeof toPod>;
-  const config = { name: "main", namespace: "etcd", members: {}, leader: "transfer" } as const;
-  return (await reviewDeletion({ pod, pods, members, config, isDryRun })).denial;
+async function getDenial(name: string, members: readonly Member[], situation?: Situation) {
+  return (await review(name, members, situation)).denial;
 }
 
 /** Returns three members that have a record of a deletion of the Pod `name`, allowed `ageSeconds` ago. */
 function withRecord(name: string, ageSeconds: number, more: object = {}, client: object = {}): Member[] {
   const value = Buffer.from(JSON.stringify({ name, uid: name, creationTimestamp, ...more }));
   const record = { value, mod_revision: "5", lease: "9" } as unknown as IKeyValue;
-  const leaseClient = { leaseTimeToLive: async () => ({ TTL: String(30 - ageSeconds) }) };
+  const leaseClient = {
+    leaseTimeToLive: async () => ({ TTL: String(30 - ageSeconds) }),
+    leaseGrant: async () => ({ ID: "10" }),
+  };
   const connected = { leaseClient, ...client } as unknown as Etcd3;
   return getNames(3).map((podName) => healthy(podName, { record, client: connected }));
 }
+
+describe("toPod(pod)", () => {
+  const isReady = (status?: object) => toPod({ ...createPod("etcd-0"), status } as never).isReady;
+
+  it("takes the readiness from the Ready condition alone", () => {
+    const scheduled = { type: "PodScheduled", status: "True" };
+    expect(isReady({ conditions: [scheduled, { type: "Ready", status: "True" }] })).to.equal(true);
+    expect(isReady({ conditions: [scheduled, { type: "Ready", status: "False" }] })).to.equal(false);
+  });
+
+  it("treats a Pod without conditions as not ready", () => {
+    expect(isReady({ phase: "Pending" })).to.equal(false);
+    expect(isReady(undefined)).to.equal(false);
+  });
+});
 
 describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
   it("denies a deletion if fewer healthy members than the quorum would be left", async () => {
@@ -56,6 +93,78 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     );
   });
 
+  it("denies the deletion of the only member", async () => {
+    expect(await getDenial("etcd-0", [healthy("etcd-0", { voters: ["etcd-0"] })])).to.include(
+      "Without it, 0 would be left, and the quorum is 1. Wait until",
+    );
+  });
+
+  it("denies the deletion of the leader with leader: deny, and shows how to transfer the leadership", async () => {
+    const members = [healthy("etcd-0"), healthy("etcd-1", { id: "255" }), healthy("etcd-2")];
+    expect(await getDenial("etcd-0", members, { leader: "deny" })).to.include(
+      "is the leader; 3 of 3 voters are healthy. First transfer the leadership to etcd-1: " +
+        "etcdctl move-leader ff --endpoints http://etcd-0:2379 ",
+    );
+    expect(await getDenial("etcd-2", members, { leader: "deny" })).to.equal(undefined);
+  });
+
+  const unhealthyPods = {
+    "does not exist": [],
+    "is being deleted": [memberPod("etcd-2", { deletionTimestamp: creationTimestamp })],
+    "is not ready": [memberPod("etcd-2", {}, { conditions: [] })],
+  };
+  for (const [problem, others] of Object.entries(unhealthyPods)) {
+    it(`does not count a responsive member whose Pod ${problem}`, async () => {
+      const members = getNames(3).map((pod) => healthy(pod));
+      const pods = [memberPod("etcd-0"), memberPod("etcd-1"), ...others];
+      expect(await getDenial("etcd-1", members, { pods })).to.include(`the quorum is 2. Pod etcd-2 ${problem}.`);
+    });
+  }
+
+  const outdatedViews = { "reports another leader": { leaderId: "etcd-2" }, "is in an earlier term": { term: 6 } };
+  for (const [problem, view] of Object.entries(outdatedViews)) {
+    it(`does not count a member that ${problem}`, async () => {
+      expect(await getDenial("etcd-1", [healthy("etcd-0"), healthy("etcd-1"), healthy("etcd-2", view)])).to.include(
+        "the quorum is 2. Pod etcd-2 does not know the latest leader.",
+      );
+    });
+  }
+
+  it("denies a deletion while no member knows a leader", async () => {
+    const members = getNames(3).map((pod) => healthy(pod, { leaderId: NO_LEADER }));
+    expect(await getDenial("etcd-1", members)).to.include("Each member does not know the latest leader.");
+  });
+
+  it("allows the deletion of an unresponsive or unlisted member if another member is the leader", async () => {
+    const others = [healthy("etcd-0"), healthy("etcd-1")];
+    const silent = { pod: "etcd-2", problem: "is not responding" };
+    expect(await getDenial("etcd-2", [...others, silent], { leader: "deny" })).to.equal(undefined);
+    expect(await getDenial("etcd-2", others, { leader: "deny" })).to.equal(undefined);
+  });
+
+  it("allows the deletion of a follower while the leader is unreachable, if a quorum is left", async () => {
+    const [, ...followers] = getNames(5).map((pod) => healthy(pod, { voters: getNames(5) }));
+    const members = [{ pod: "etcd-0", problem: "is not responding" }, ...followers];
+    expect(await getDenial("etcd-1", members)).to.equal(undefined);
+  });
+
+  it("suggests listing all voters if the configuration lacks one", async () => {
+    expect(await getDenial("etcd-1", [healthy("etcd-0"), healthy("etcd-1")])).to.include(
+      'List all 3 voters in the "members" option',
+    );
+  });
+
+  it("allows only the deletion of a terminated Pod whose member has stopped, if no member serves reads", async () => {
+    const getMembers = (isStopped: boolean) => [{ pod: "etcd-0", isStopped, problem: "is not responding" }];
+    const denial = "no member is serving reads. Pod etcd-0 is not responding. Wait until";
+    for (const status of [{ phase: "Failed" }, { phase: "Succeeded" }]) {
+      expect(await getDenial("etcd-0", getMembers(true), { status })).to.equal(undefined);
+      expect(await getDenial("etcd-0", getMembers(false), { status })).to.include(denial);
+      expect(await getDenial("etcd-1", getMembers(true), { status }), "an unlisted member").to.include(denial);
+    }
+    expect(await getDenial("etcd-0", getMembers(true))).to.include(denial);
+  });
+
   it("delays the deletion of other Pods for 20 s after an allowed deletion", async () => {
     expect(await getDenial("etcd-1", withRecord("etcd-2", 19))).to.include(
       "Pod etcd-2 is being deleted. Try again in 1 s.",
@@ -63,8 +172,18 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-1", withRecord("etcd-2", 20))).to.equal(undefined);
   });
 
+  it("does not delay other Pods once the cache shows the last deletion", async () => {
+    const members = withRecord("etcd-3", 1);
+    const pods = getNames(3).map((name) => memberPod(name));
+    const terminating = memberPod("etcd-3", { deletionTimestamp: creationTimestamp });
+    expect(await getDenial("etcd-1", members, { pods: [...pods, memberPod("etcd-3")] })).to.include("Try again in");
+    expect(await getDenial("etcd-1", members, { pods: [...pods, terminating] })).to.equal(undefined);
+    expect(await getDenial("etcd-1", members, { pods })).to.equal(undefined);
+  });
+
   it("delays the deletion of the same Pod for 30 s after a cancelled deletion, unless the Pod leads", async () => {
     expect(await getDenial("etcd-1", withRecord("etcd-1", 4))).to.equal(undefined);
+    expect(await getDenial("etcd-1", withRecord("etcd-1", 5))).to.include("Try again in 25 s.");
     expect(await getDenial("etcd-1", withRecord("etcd-1", 20))).to.match(
       /^is a follower.* Its deletion was allowed 20 s ago, but was then .* Try again in 10 s\.$/,
     );
@@ -76,8 +195,26 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-1", withRecord("etcd-2", 1, newer))).to.include(
       "This server's Pod cache is out of date.",
     );
+    const fromSameSecond = { uid: "new" };
+    expect(await getDenial("etcd-1", withRecord("etcd-2", 1, fromSameSecond))).to.include("cache is out of date.");
     const older = { uid: "old", creationTimestamp: "2026-01-02T03:04:04Z" };
     expect(await getDenial("etcd-1", withRecord("etcd-2", 1, older))).to.equal(undefined);
+  });
+
+  it("records an allowed deletion with a new lease, unless the review is repeated", async () => {
+    const record = async (lastPod: string, ageSeconds: number) => {
+      const puts: { value: Buffer; lease: string }[] = [];
+      const txn = async ({ success }: { success: [{ request_put: (typeof puts)[number] }] }) => {
+        puts.push(success[0].request_put);
+        return { succeeded: true };
+      };
+      const members = withRecord(lastPod, ageSeconds, {}, { kv: { txn } });
+      expect(await review("etcd-1", members, { isDryRun: false })).to.deep.equal({});
+      return puts.map(({ value, lease }) => ({ ...JSON.parse(value.toString()), lease }));
+    };
+    const pod = { name: "etcd-1", uid: "etcd-1", creationTimestamp };
+    expect(await record("etcd-2", 20)).to.deep.equal([{ ...pod, lease: "10" }]);
+    expect(await record("etcd-1", 1)).to.deep.equal([{ ...pod, lease: "9" }]);
   });
 
   it("denies a deletion if another replica allows the deletion of another Pod at the same time", async () => {
@@ -99,6 +236,18 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-0", withRecord("etcd-0", 0, {}, { kv, maintenance }), { isDryRun: false })).to.match(
       /not transferred\. .*kubectl annotate pod etcd-0 /,
     );
+  });
+
+  it("denies a deletion during an alarm, even in a dry run", async () => {
+    const members = getNames(3).map((pod) => healthy(pod, { alarms: ["NOSPACE"] }));
+    expect(await getDenial("etcd-1", members)).to.include("3 of 3 voters are healthy. etcd has the alarm NOSPACE");
+  });
+
+  it("ignores the alarm of a member without a quorum, unless no member serves reads", async () => {
+    const isolated = { pod: "etcd-2", id: "etcd-2", alarms: ["NOSPACE"], problem: "has no quorum" };
+    expect(await getDenial("etcd-2", [healthy("etcd-0"), healthy("etcd-1"), isolated])).to.equal(undefined);
+    const silent = { pod: "etcd-1", problem: "is not responding" };
+    expect(await getDenial("etcd-2", [silent, isolated])).to.include("etcd has the alarm NOSPACE, so");
   });
 
   it("names an alarm that has made the Pods fail their readiness probes", async () => {
