@@ -1,4 +1,4 @@
-import { type ClusterConnection, definePlugin, type Plugin } from "@gatewright/core";
+import { type ClusterConnection, definePlugin, type KubernetesObject, type Plugin } from "@gatewright/core";
 import { admit, createPipeline, creates, type Pipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
@@ -57,6 +57,37 @@ describe("maxNamespacesPerOwner", () => {
     const replica = await start();
     for (const letter of "abc") await create(replica, letter.repeat(64));
     expect((await create(replica, "d")).allowed).to.equal(true);
+  });
+
+  it("counts names of the maximum length", async () => {
+    const replica = await start();
+    for (const letter of "abc") await create(replica, letter.repeat(63));
+    expect((await create(replica, "d")).status?.message).to.match(limitReached);
+  });
+
+  it("does not count namespaces that no longer have owners", async () => {
+    for (const name of ["a", "b", "c"]) {
+      await cluster.create("v1/namespaces", namespace(name, { [CREATOR]: "alice" }), { fieldManager: "test" });
+    }
+    expect((await create(await start(), "d")).allowed).to.equal(true);
+  });
+
+  it("does not count namespaces whose creator was changed without the webhook's approval", async () => {
+    const replica = await start();
+    const options = { fieldManager: "test" };
+    const createdBy = (creator: string, stored: KubernetesObject) => ({
+      ...stored,
+      metadata: { ...stored.metadata, annotations: { ...belongsTo(["bob"]), [CREATOR]: creator } },
+    });
+    const approved: KubernetesObject[] = [];
+    for (const name of ["a", "b", "c"]) {
+      const stored = await cluster.create("v1/namespaces", namespace(name), options);
+      await admit(replica, updates(stored, createdBy("bob", stored), { groups: ["system:masters"] }));
+      approved.push(await cluster.update("v1/namespaces", createdBy("bob", stored), options));
+    }
+    await replica.reconcile();
+    for (const stored of approved) await cluster.update("v1/namespaces", createdBy("alice", stored), options);
+    expect((await create(await start(), "d")).allowed).to.equal(true);
   });
 
   it("does not count a namespace that was allowed, but not created within a minute", async () => {

@@ -22,7 +22,7 @@ const clusterAs = (username: string) => createFakeCluster({ username, objects: [
 PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
   cluster: () => clusterAs("system:serviceaccount:gatewright-home:gatewright"),
   patches: [
-    ...["infra-team", "no-account", "kubeflow", "openshifters"].map((name) => ({
+    ...["infra-team", "no-account", "kubeflow", "openshifters", "my-kube", "shop"].map((name) => ({
       config,
       request: creates(namespace(name)),
       object: () => {},
@@ -31,6 +31,12 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
       name: "the name of any namespace if the server is not a service account",
       cluster: () => clusterAs("gatewright"),
       request: creates(namespace("gatewright-home")),
+      object: () => {},
+    },
+    {
+      name: "an ordinary name if the server can't look up its username",
+      cluster: () => ({ ...clusterAs("gatewright"), username: () => Promise.reject(new Error("unavailable")) }),
+      request: creates(namespace("team-a")),
       object: () => {},
     },
   ],

@@ -8,6 +8,9 @@ const bobIsNotMember = 'user "bob" is not a member of namespace "team-a" (owners
 const cluster = () =>
   createCluster(
     namespace("team-a", owners),
+    namespace("legacy"),
+    namespace("infra", owners),
+    namespace("gatewright-system"),
     namespace("broken", { [OWNERS]: "alice" }),
     namespace("nobodys", { [OWNERS]: "[]" }),
   );
@@ -46,6 +49,12 @@ PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, 
       name: "a write in a namespace without an owner",
       request: creates(configMap("default"), bob),
     },
+    { name: "a write in an unreserved namespace without an owner", request: creates(configMap("legacy"), bob) },
+    {
+      name: "a write in a reserved namespace, whose owners don't count",
+      config: { reservedNames: ["infra"] },
+      request: creates(configMap("infra"), bob),
+    },
     deletes(configMap("team-a"), { serviceAccount: "kube-system:namespace-controller" }),
     { name: "a write by a kubelet", webhook: { disableDefaultExclusions: ["nodes"] }, request: creates(event, node) },
     {
@@ -80,6 +89,22 @@ PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, 
       name: "a write by a service account of another namespace",
       request: creates(configMap("team-a"), { serviceAccount: "default:default" }),
       message: /^user "system:serviceaccount:default:default" is not a member/,
+    },
+    ...Object.entries({
+      "a user with a kubelet's name, but not its group": { user: { username: node.user, groups: [] } },
+      "a user in the kubelets' group, without a kubelet's name": { ...bob, groups: node.groups },
+      "a user whose name only starts like a service account's": { user: "system:serviceaccount:team-a:bot:x" },
+    }).map(([who, user]) => ({
+      name: `a write by ${who}`,
+      webhook: { disableDefaultExclusions: ["nodes" as const] },
+      request: creates(configMap("team-a"), user),
+      message: /is not a member/,
+    })),
+    {
+      name: "a write in a namespace without an owner, with unowned: closed",
+      config: { unowned: "closed" },
+      request: creates(configMap("legacy"), bob),
+      message: 'namespace "legacy" is closed to all but administrators: it has no owner',
     },
     {
       name: "a write by a user whose name has a newline, with the name escaped",
@@ -119,10 +144,15 @@ const lease = (name: string, within: string) => ({
   metadata: { name, namespace: within },
 });
 const serverBinding = roleBinding("team-a", ["alice"], { name: "gatewright-owners", role: "admin" });
+const accounts = (count: number) => Array.from({ length: count }, (_, index) => `account:team-a/bot-${index}`);
 const server = "system:serviceaccount:gatewright-system:gatewright";
 
 PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy, {
   cluster,
+  acceptedBypasses: {
+    "no CRD rolebindings.example.com": "The plugin reads only the name of a custom resource.",
+    "no CRD leases.example.com": "The plugin reads only the name of a custom resource.",
+  },
   allows: [
     {
       name: "a RoleBinding for owners, members and service accounts of the namespace",
@@ -130,7 +160,36 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
         roleBinding("team-a", ["carol", "group:leads", "account:team-a/bot", "group:system:serviceaccounts:team-a"]),
       ),
     },
+    { name: "a RoleBinding with 100 subjects", request: creates(roleBinding("team-a", accounts(100))) },
+    {
+      name: "the removal of a subject from a RoleBinding that still has more than 100",
+      request: updates(roleBinding("team-a", accounts(102)), roleBinding("team-a", accounts(101))),
+    },
+    {
+      name: "a RoleBinding without subjects",
+      request: creates({ ...roleBinding("team-a", []), subjects: undefined }),
+    },
+    {
+      name: "the deletion of a RoleBinding that a tenant couldn't create",
+      request: deletes(roleBinding("team-a", ["bob"], { role: "cluster-admin" })),
+    },
     { name: "a Lease of a tenant", request: creates(lease("web-leader", "team-a")) },
+    {
+      name: "a tenant's Lease whose name ends in -registration",
+      request: creates(lease("web-registration", "team-a")),
+    },
+    { name: "another Lease in the server's namespace", request: creates(lease("web-leader", "gatewright-system")) },
+    ...(
+      [
+        ["rbac.authorization.k8s.io/v1", "Role", "roles"],
+        ["example.com/v1", "RoleBinding", "rolebindings"],
+        ["coordination.k8s.io/v1beta1", "LeaseCandidate", "leasecandidates"],
+        ["example.com/v1", "Lease", "leases"],
+      ] as const
+    ).map(([apiVersion, kind, plural]) => ({
+      name: `a ${kind} of ${apiVersion} with a name that Gatewright uses`,
+      request: creates({ apiVersion, kind, metadata: serverBinding.metadata }, { resource: `${apiVersion}/${plural}` }),
+    })),
     {
       name: "a RoleBinding for a Role of the namespace",
       request: creates(roleBinding("team-a", ["carol"], { kind: "Role", role: "anything" })),
@@ -174,6 +233,27 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
       name: "a Lease of Gatewright's registration in the server's namespace",
       request: creates(lease("policies-registration", "gatewright-system")),
       message: /^user "alice" may not write Lease policies-registration/,
+    },
+    {
+      name: "a deletecollection that includes a Lease of Gatewright",
+      request: deletes(lease("gatewright-copier", "team-a"), { name: "" }),
+      message: /^user "alice" may not write Lease gatewright-copier in namespace "team-a"/,
+    },
+    {
+      name: "a deletecollection that includes the server's RoleBinding",
+      request: deletes(serverBinding, { name: "" }),
+      message: /^user "alice" may not write RoleBinding gatewright-owners in namespace "team-a"/,
+    },
+    {
+      name: "a Lease that gets a name of Gatewright from generateName",
+      request: { ...creates(lease("gatewright-x7k2p", "team-a")), name: "" },
+      message: /^user "alice" may not write Lease gatewright-x7k2p in namespace "team-a"/,
+    },
+    {
+      name: "a RoleBinding with more than 100 subjects",
+      request: creates(roleBinding("team-a", accounts(101))),
+      message: 'RoleBindings in namespace "team-a" may have at most 100 subjects, not 101',
+      field: "subjects",
     },
     {
       name: "a RoleBinding for a user who is not a member",

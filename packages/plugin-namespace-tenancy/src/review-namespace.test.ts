@@ -12,6 +12,8 @@ const createdNamespace = (creator: string, owners: string[], members?: string[])
   namespace("team-a", { ...belongsTo(owners, members), [CREATOR]: creator });
 const owned = (owners: string[], members?: string[]) => namespace("team-a", belongsTo(owners, members));
 const bare = namespace("team-a");
+/** The API server omits an empty map of annotations. */
+const unannotated = { ...bare, metadata: { name: "team-a" } };
 const privileged = { "pod-security.kubernetes.io/enforce": "privileged" };
 /** With this entry, the plugin's next server-side apply would remove a label. */
 const forgedEntry = {
@@ -114,6 +116,18 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
         expect(metadata.annotations).to.include({ [OWNERS]: '["bob"]', [CREATOR]: "openshift" }),
     },
     {
+      name: "a namespace of a provisioner without a requester",
+      config: { provisioners: ["portal"] },
+      request: creates(unannotated, { user: "portal" }),
+      object: expectOwnerAndCreator("portal"),
+    },
+    {
+      name: "a namespace of a controller that is also a provisioner, with a creator but no owner",
+      config: { provisioners: ["flux"], controllers: ["flux"] },
+      request: creates(bare, { user: "flux" }),
+      object: ({ metadata }) => expect(metadata.annotations).to.deep.equal({ [CREATOR]: "flux" }),
+    },
+    {
       name: "a namespace of a service account",
       request: creates(bare, { serviceAccount: "ci:deployer" }),
       object: expectOwnerAndCreator("system:serviceaccount:ci:deployer"),
@@ -136,6 +150,25 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     {
       name: "a namespace without an owner by a controller",
       request: creates(bare, { user: "system:kube-controller-manager" }),
+    },
+    {
+      name: "a namespace with protected labels by a controller that owns it",
+      config: { controllers: ["flux"] },
+      request: creates(namespace("team-a", belongsTo(["flux"]), { labels: privileged }), { user: "flux" }),
+    },
+    {
+      name: "a namespace with 100 members",
+      request: creates(
+        createdNamespace(
+          "alice",
+          ["alice"],
+          Array.from({ length: 100 }, () => "bob"),
+        ),
+      ),
+    },
+    {
+      name: "a namespace with 8,192 characters of members",
+      request: creates(createdNamespace("alice", ["alice"], ["x".repeat(8_188)])),
     },
     {
       name: "a namespace for other owners by a provisioner",
@@ -199,6 +232,26 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
       message: /members is invalid: ".*" is not a valid user or group/,
     },
     {
+      name: "a namespace with a member whose name is empty",
+      request: creates(createdNamespace("alice", ["alice"], [""])),
+      message: /members is invalid: it must be a list of names/,
+    },
+    {
+      name: "a namespace with a group whose name is empty",
+      request: creates(createdNamespace("alice", ["alice"], ["group:"])),
+      message: /members is invalid: "group:" is not a valid user or group/,
+    },
+    {
+      name: "a namespace with an empty annotation for its owners",
+      request: creates(namespace("team-a", { [OWNERS]: "" })),
+      message: /annotation tenancy.gatewright.dev\/owners is missing/,
+    },
+    {
+      name: "a namespace of a user without a name",
+      request: creates(bare, { user: "" }),
+      message: 'user "" cannot own a namespace',
+    },
+    {
       name: "a namespace of a user whose name begins with group:",
       request: creates(bare, { user: "group:devs" }),
       message: 'user "group:devs" cannot own a namespace',
@@ -222,6 +275,11 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
       name: "a namespace with finalizers",
       request: creates(namespace("team-a", {}, { finalizers: ["example.com/stay"] })),
       message: /may not change metadata.finalizers/,
+    },
+    {
+      name: "a namespace with another finalizer in its spec",
+      request: creates({ ...bare, spec: { finalizers: ["kubernetes", "example.com/stay"] } }),
+      message: /may not change spec.finalizers/,
     },
   ],
 });
@@ -251,6 +309,11 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       warnings: keepsOwners,
     },
     {
+      name: "an update that omits an empty annotation for the owners: it stays, without a warning",
+      request: updates(namespace("team-a", { [OWNERS]: "" }), bare),
+      object: namespace("team-a", { [OWNERS]: "" }),
+    },
+    {
       name: "an update with only owners: the creator stays",
       request: updates(createdNamespace("ann", ["alice"], ["carol"]), owned(["alice"])),
       object: createdNamespace("ann", ["alice"]),
@@ -271,6 +334,45 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
         owned(["alice"], ["carol"]),
         namespace("team-a", belongsTo(["alice"], ["carol"]), { labels: { a: "b" } }),
         carol,
+      ),
+    },
+    {
+      name: "a change of labels of a namespace without annotations",
+      config: { provisioners: ["alice"] },
+      request: updates(unannotated, { ...bare, metadata: { name: "team-a", labels: { a: "b" } } }),
+    },
+    {
+      name: "another owner, although an administrator has made everybody a member",
+      request: updates(
+        owned(["alice"], ["group:system:authenticated"]),
+        owned(["alice", "bob"], ["group:system:authenticated"]),
+      ),
+    },
+    {
+      name: "a protected label from a controller that provisioned the namespace",
+      config: { provisioners: ["flux"], controllers: ["flux"] },
+      request: updates(
+        createdNamespace("flux", ["bob"]),
+        namespace("team-a", { ...belongsTo(["bob"]), [CREATOR]: "flux" }, { labels: privileged }),
+        { user: "flux" },
+      ),
+    },
+    {
+      name: "an update that keeps the plugin's managed fields",
+      request: updates(
+        withManaged({ "f:annotations": { "f:a": {} } }),
+        withManaged({ "f:annotations": { "f:a": {} } }),
+      ),
+    },
+    {
+      name: "an update that takes over one of the plugin's managed fields",
+      request: updates(withManaged({ "f:annotations": { ".": {}, "f:a": {} } }), withManaged({ "f:annotations": {} })),
+    },
+    {
+      name: "new managed fields of another manager",
+      request: updates(
+        owned(["alice"]),
+        namespace("team-a", belongsTo(["alice"]), { managedFields: [{ ...forgedEntry, manager: "kubectl" }] }),
       ),
     },
     deletes(owned(["alice"])),
@@ -301,6 +403,11 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       request: updates(createdNamespace("portal", ["bob"]), createdNamespace("portal", ["bob"], ["dora"]), {
         user: "portal",
       }),
+    },
+    {
+      name: "the deletion by the provisioner that created the namespace, although it's also a member",
+      config: { provisioners: ["portal"] },
+      request: deletes(createdNamespace("portal", ["bob"], ["portal"]), { user: "portal" }),
     },
     {
       name: "the deletion by the provisioner that created the namespace",
@@ -362,6 +469,12 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       message: /\[tenancy.gatewright.dev\/owners\] of namespace "team-a": only an administrator can/,
     },
     {
+      name: "the deletion of a namespace without an owner, with unowned: closed",
+      config: { unowned: "closed" },
+      request: deletes(bare),
+      message: 'namespace "team-a" is closed to all but administrators: it has no owner',
+    },
+    {
       name: "a new owner of a namespace that belongs to nobody",
       request: change(belongsTo(["alice"]), {}, nobodys),
       message: 'namespace "team-a" is closed to all but administrators: it belongs to nobody',
@@ -404,6 +517,14 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     {
       name: "widening one of the plugin's managed fields to its parent",
       request: updates(withManaged({ "f:annotations": { "f:a": {} } }), withManaged({ "f:annotations": {} })),
+      message: /may not change metadata.managedFields/,
+    },
+    {
+      name: "another field beside the plugin's managed fields",
+      request: updates(
+        withManaged({ "f:labels": { "f:a": {} } }),
+        withManaged({ "f:labels": { "f:a": {}, "f:b": {} } }),
+      ),
       message: /may not change metadata.managedFields/,
     },
     {
