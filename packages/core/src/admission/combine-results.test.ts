@@ -73,6 +73,26 @@ describe("combineResults(results): Outcome", () => {
     ]);
   });
 
+  it("attributes warnings to their plugins, except those of plugins in audit mode", () => {
+    const { warnedBy } = combine(
+      result("a", { warnings: ["one"] }),
+      result("b", { warnings: ["two"] }, { enforcement: "warn" }),
+      result("c", { warnings: ["three"] }, { enforcement: "audit" }),
+    );
+    expect(warnedBy).to.deep.equal([
+      { plugin: "a", message: "one" },
+      { plugin: "b", message: "two" },
+    ]);
+  });
+
+  it("lists each plugin's changes even after a denial, but then names no plugin in changedBy", () => {
+    const patch = [operation];
+    const results = [result("a", { changes: patch }), result("b", { changes: patch }, { enforcement: "warn" })];
+    const changes = ["a", "b"].map((plugin) => ({ plugin, patch }));
+    expect(combine(...results, result("c"))).to.deep.include({ changes, changedBy: ["a"] });
+    expect(combine(...results, result("c", denying("no")))).to.deep.include({ changes, changedBy: [] });
+  });
+
   it("reports the denials, changes and error of a plugin in warn mode as warnings, results and an annotation", () => {
     const first = result(
       "one",
@@ -132,10 +152,11 @@ describe("combineResults(results): Outcome", () => {
       annotated("d", "c.team", "3"),
       annotated(long, "team", "4"),
       annotated(long, "team", "5"),
+      annotated(`${"x".repeat(61)}--x`, "team", "6"),
       result("team", denying("x"), { enforcement: "audit" }),
     );
     const values = [...outcome.auditAnnotations.values()];
-    expect(values).to.have.members(["1", "2", "3", "4", "5", "would deny: x"]);
+    expect(values).to.have.members(["1", "2", "3", "4", "5", "6", "would deny: x"]);
     expect(outcome.auditAnnotations.get("team")).to.equal("1");
     expect(outcome.auditAnnotations.get("c.team")).to.equal("2");
     for (const key of outcome.auditAnnotations.keys()) {

@@ -91,8 +91,9 @@ describe("mutate(plugins, request, scope, digits)", () => {
     // The Pod already has this label.
     expect((await run({ a: setLabel("app", "web") })).patch).to.deep.equal([]);
     const seen: unknown[] = [];
-    const onDelete = await run({ a: ({ object }) => seen.push(object) }, { object: null });
+    const onDelete = await run({ a: ({ object }) => void seen.push(object) }, { object: null });
     expect(seen).to.deep.equal([null]);
+    expect(listErrors(onDelete)).to.deep.equal([]);
     expect(onDelete.patch).to.deep.equal([]);
   });
 

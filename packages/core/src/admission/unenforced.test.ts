@@ -89,6 +89,15 @@ describe("a plugin with enforcement warn or audit", () => {
     expect(await messagesOf({ mutate: fails, validate: wantsLabel })).to.deep.equal([]);
   });
 
+  it("does not repeat the warnings of a mutator that denies", async () => {
+    const mutate: Handler = (_request, { deny, warn }) => {
+      warn("careful");
+      deny("never");
+    };
+    const plugins = [{ plugin: plugin("tried", { mutate, validate: wantsLabel }), enforcement: "warn" } as const];
+    expect((await reviewWith("validate", plugins)).warnings).to.deep.equal([]);
+  });
+
   it("cannot write to the cluster", async () => {
     const cluster = createRecordedCluster();
     const metadata = { name: "a", namespace: "default" };

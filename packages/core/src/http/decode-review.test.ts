@@ -3,7 +3,8 @@ import fc from "fast-check";
 import { describe, it } from "mocha";
 import { createReview, podRequest } from "../../test/reviews.ts";
 import { BadRequestError } from "../errors.ts";
-import { decodeReview, MAX_LEVELS, MAX_VALUES } from "./decode-review.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import { decodeConversionReview, decodeReview, MAX_LEVELS, MAX_VALUES } from "./decode-review.ts";
 
 const decode = (text: string) => decodeReview([Buffer.from(text)]);
 
@@ -13,6 +14,10 @@ function reviewBodyWith(fields: object, envelope: object = {}): string {
   const request = { ...podRequest(), ...fields };
   return JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind, request, ...envelope });
 }
+
+/** Returns a JSON list that repeats an item. */
+const listOf = (item: string, count: number): string => `[${`${item},`.repeat(count - 1)}${item}]`;
+const tooManyLargeIntegers = listOf("9007199254740993", 2 ** 18 + 1);
 
 describe("decodeReview(body): DecodedReview", () => {
   for (const apiVersion of ["admission.k8s.io/v1", "admission.k8s.io/v1beta1"] as const) {
@@ -44,12 +49,30 @@ describe("decodeReview(body): DecodedReview", () => {
     expect([...digits.values()]).to.deep.equal(["9007199254740993"]);
   });
 
+  it("estimates more memory for a longer body, and for objects than for a string of the same length", () => {
+    const getMemory = (spec: unknown) => decode(reviewBodyWith({ object: { spec } })).memory;
+    const objects = Array.from({ length: 1_000 }, () => ({}));
+    const text = JSON.stringify(objects);
+    expect(getMemory(text) - getMemory("")).to.be.above(text.length);
+    expect(getMemory(objects) - getMemory(text)).to.be.above(100 * objects.length);
+  });
+
+  it("rejects a byte order mark, whether the body has one chunk or several", () => {
+    const chunks = [Buffer.from("\ufeff"), Buffer.from(createReview())];
+    expect(() => decodeReview(chunks)).to.throw(BadRequestError, "the body is not JSON");
+    expect(() => decodeReview([Buffer.concat(chunks)])).to.throw(BadRequestError, "the body is not JSON");
+  });
+
   it("rejects a body that isn't JSON", () => {
     for (const body of ["", "{a:1}"]) {
       expect(() => decode(body))
         .to.throw(BadRequestError, /^the body is not JSON$/)
         .with.property("status", 400);
     }
+  });
+
+  it("rejects a large body that ends inside a string", () => {
+    expect(() => decode(`"${"a".repeat(MAX_VALUES)}`)).to.throw(BadRequestError, "the body is not JSON");
   });
 
   it("doesn't quote the body in its error messages", () => {
@@ -60,8 +83,8 @@ describe("decodeReview(body): DecodedReview", () => {
   });
 
   it("treats fields that Go omits as null", () => {
-    const { request } = decode(reviewBodyWith({ object: undefined, oldObject: undefined }));
-    expect(request).to.include({ object: null, oldObject: null });
+    const { request } = decode(reviewBodyWith({ object: undefined, oldObject: undefined, options: undefined }));
+    expect(request).to.include({ object: null, oldObject: null, options: null });
   });
 
   it("treats keys such as __proto__ as data", () => {
@@ -98,6 +121,7 @@ describe("decodeReview(body) of a complex object", () => {
       .replace('"OBJECT"', () => object)
       .replace('"OLD"', () => oldObject);
   const nest = (levels: number): string => `${'{"a":'.repeat(levels)}1${"}".repeat(levels)}`;
+  const nestLists = (levels: number): string => `{"a":${"[".repeat(levels)}${"]".repeat(levels)}}`;
   const values = (count: number): string => `{"a":[${"{},".repeat(count / 2)}{}]}`;
   const metadata = '"metadata":{"name":"web","labels":{"app":"web"},"finalizers":["a/b"]}';
   const withMetadata = (object: string): string => `{${metadata},${object.slice(1)}`;
@@ -105,6 +129,7 @@ describe("decodeReview(body) of a complex object", () => {
   // The review and its request are the first two levels. The review itself has some values, too.
   const limits: Record<string, [allowed: string, tooComplex: string, reason: string]> = {
     levels: [nest(MAX_LEVELS - 2), nest(MAX_LEVELS - 1), "it has more than 1000 levels"],
+    "levels of lists": [nestLists(MAX_LEVELS - 3), nestLists(MAX_LEVELS - 2), "it has more than 1000 levels"],
     values: [values(MAX_VALUES - 100), values(MAX_VALUES), "it has more than 262144 values"],
   };
   for (const [what, [allowed, complex, reason]] of Object.entries(limits)) {
@@ -117,6 +142,37 @@ describe("decodeReview(body) of a complex object", () => {
       expect(request).to.deep.equal(podRequest({ object: null }));
     });
   }
+
+  const getReason = (value: string, operation = "CREATE") =>
+    decode(withObjects(`{"a":${value}}`, "null", operation)).tooComplex?.reason;
+
+  it("doesn't count null as a level", () => {
+    expect(getReason(nest(MAX_LEVELS - 3).replace("1", "null"))).to.equal(undefined);
+  });
+
+  it("counts lists and the members of objects as values", () => {
+    expect(getReason(listOf("[]", MAX_VALUES / 2))).to.equal("it has more than 262144 values");
+    expect(getReason(`{${'"a":0,'.repeat(MAX_VALUES / 2)}"a":0}`)).to.equal("it has more than 262144 values");
+  });
+
+  it("doesn't count the punctuation in strings, even after an escaped quote", () => {
+    expect(getReason(JSON.stringify(`"${",".repeat(MAX_VALUES)}`))).to.equal(undefined);
+  });
+
+  it("counts the values after a string that ends with a backslash", () => {
+    expect(getReason(`["\\\\",${listOf("0", MAX_VALUES)}]`)).to.equal("it has more than 262144 values");
+  });
+
+  it("limits an update to three times as many values", () => {
+    expect(getReason(listOf("0", 3 * MAX_VALUES), "UPDATE")).to.equal("it has more than 786432 values");
+  });
+
+  it("returns the request without its objects if they have too many large integers", () => {
+    const { request, digits, tooComplex } = decode(withObjects(`{"a":${tooManyLargeIntegers}}`, "{}", "UPDATE"));
+    expect(tooComplex?.reason).to.equal("it has more than 262144 large integers");
+    expect(request).to.include({ object: null, oldObject: null });
+    expect(digits.size).to.equal(0);
+  });
 
   // API servers accept this number of levels.
   const stored = withMetadata(nest(10_000));
@@ -144,6 +200,31 @@ describe("decodeReview(body) of a complex object", () => {
     }
   });
 
+  const deep = nest(MAX_LEVELS);
+  const withFinalizers = (finalizers: readonly string[] | undefined) =>
+    `{"metadata":${JSON.stringify({ finalizers })},"spec":${deep}}`;
+  for (const [what, before, after, expected] of [
+    ["removing one of two finalizers", ["a", "b"], ["b"], true],
+    ["omitting the list of finalizers", ["a"], undefined, true],
+    ["replacing two finalizers with a different one", ["a", "b"], ["c"], false],
+    ["keeping one finalizer and replacing the other two", ["a", "b", "c"], ["a", "d"], false],
+    ["an update of an object without finalizers", undefined, [], false],
+  ] as const) {
+    it(`${expected ? "counts" : "doesn't count"} ${what} as a removal of finalizers`, () => {
+      const { tooComplex } = decode(withObjects(withFinalizers(after), withFinalizers(before), "UPDATE"));
+      expect(tooComplex?.onlyRemovesFinalizers).to.equal(expected);
+    });
+  }
+
+  it("finds no removal of finalizers unless the request is an update with both objects", () => {
+    for (const body of [
+      withObjects(withFinalizers([]), withFinalizers(["a"]), "CREATE"),
+      withObjects(withFinalizers([]), "null", "UPDATE"),
+    ]) {
+      expect(decode(body).tooComplex?.onlyRemovesFinalizers).to.equal(false);
+    }
+  });
+
   it("accepts an update of a large object that could be created, although it now has managedFields", () => {
     const names = Array.from({ length: 78_000 }, (_, index) => `l${index}`);
     const labels = Object.fromEntries(names.map((name) => [name, ""]));
@@ -159,6 +240,32 @@ describe("decodeReview(body) of a complex object", () => {
   it("rejects more values than an API server sends", () => {
     expect(() => decode(withObjects(values(2 ** 22), "null", "CREATE")))
       .to.throw(BadRequestError)
+      .with.property("status", 413);
+  });
+});
+
+describe("decodeConversionReview(body)", () => {
+  /** Decodes a review with one Widget for each of these JSON texts. */
+  function decodeWidgets(...specs: string[]) {
+    const objects = specs.map((spec) => `{"apiVersion":"example.com/v1","kind":"Widget","spec":${spec}}`);
+    const request = `{"uid":"u","desiredAPIVersion":"example.com/v2","objects":[${objects.join(",")}]}`;
+    const review = `{"apiVersion":"apiextensions.k8s.io/v1","kind":"ConversionReview","request":${request}}`;
+    return decodeConversionReview([Buffer.from(review)]);
+  }
+
+  for (const [limit, spec] of [
+    ["1000 levels", `${"[".repeat(MAX_LEVELS)}${"]".repeat(MAX_LEVELS)}`],
+    ["1572864 values", listOf("0", 1.5 * 2 ** 20)],
+  ] as const) {
+    it(`accepts a small object beside one with more than ${limit}`, () => {
+      const { request, findExceededLimit } = decodeWidgets(spec, "{}");
+      expect(findExceededLimit(request.objects[1] as KubernetesObject)).to.equal(undefined);
+    });
+  }
+
+  it("rejects a review with too many large integers, instead of rounding them", () => {
+    expect(() => decodeWidgets(tooManyLargeIntegers))
+      .to.throw(BadRequestError, "the body has more than 262144 large integers")
       .with.property("status", 413);
   });
 });

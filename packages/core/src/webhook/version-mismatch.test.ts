@@ -41,6 +41,12 @@ describe("a request in an API version that the plugin doesn't select", () => {
     expect(await send(toRequest("events.k8s.io", "v1", "events"))).to.include({ result: "HTTP 500" });
   });
 
+  it("is no error of a plugin that selects this version, beside a plugin for another resource", async () => {
+    const other = definePlugin({ name: "other", validate: { on: { "v1/pods": ["CREATE"] }, handle() {} } })();
+    const sent = await send(toRequest("example.com", "v2", "widgets"), { plugins: [validator, other] });
+    expect(sent).to.include({ result: "allowed", isLogged: false });
+  });
+
   it("is allowed and logged in warn mode", async () => {
     const plugins = [{ plugin: validator, enforcement: "warn" } as const];
     expect(await send(widgetV1, { plugins, failurePolicy: "Fail" })).to.include({ result: "allowed", isLogged: true });
