@@ -219,6 +219,14 @@ describe("etcd-leader-guard when etcd is healthy", () => {
     expect(status?.message).to.include("Pod etcd-2 does not exist.");
   });
 
+  it("gives up on etcd before the review times out, so that a hanging etcd causes a denial", async () => {
+    await review(deletes(follower));
+    const finishedAt = Date.now();
+    mock.method(Date, "now", () => finishedAt + 60_000);
+    // The review has 10 s, and a tenth is reserved for the response.
+    expect(etcd.getCallOptions?.().deadline).to.be.at.most(finishedAt + 9_001);
+  });
+
   it("checks ten requests at a time, and denies an eleventh", async () => {
     const connection = connect();
     const webhooks = { "etcd.example.com": { plugins: [guard({ clusters: [configure()] })] } };

@@ -9,11 +9,15 @@ export interface StubbedEtcd {
   recordCount: number;
   /** The members don't report their status until this resolves. */
   available: Promise<void>;
+  /** Returns the options that the latest client would use for a call now. */
+  getCallOptions?: () => { deadline: number };
 }
 
 /** One of etcd3's service clients, such as `MaintenanceClient`. */
 interface ServiceClient {
-  readonly client: { readonly options: { readonly hosts: string } };
+  readonly client: {
+    readonly options: { readonly hosts: string; readonly defaultCallOptions: () => { deadline: number } };
+  };
 }
 
 /** Makes all etcd3 clients respond like a healthy cluster of three members, until `mock.restoreAll()`. */
@@ -25,6 +29,7 @@ export function stubEtcd(): StubbedEtcd {
   }));
   const etcd: StubbedEtcd = { members, leaderId: "1", recordCount: 0, available: Promise.resolve() };
   mock.method(MaintenanceClient.prototype, "status", async function (this: ServiceClient) {
+    etcd.getCallOptions = this.client.options.defaultCallOptions;
     await etcd.available;
     const member = members.find(({ endpoint }) => endpoint === this.client.options.hosts);
     return { header: { cluster_id: "1", member_id: member?.ID }, leader: etcd.leaderId, raftTerm: "7", errors: [] };

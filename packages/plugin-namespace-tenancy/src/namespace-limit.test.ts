@@ -1,9 +1,11 @@
+import { mock } from "node:test";
 import { type ClusterConnection, definePlugin, type KubernetesObject, type Plugin } from "@gatewright/core";
 import { admit, createPipeline, creates, type Pipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { belongsTo, CREATOR, createCluster, namespace } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
+import { reserveNamespace } from "./namespace-limit.ts";
 
 const limit = 3;
 const limitReached =
@@ -24,6 +26,7 @@ describe("maxNamespacesPerOwner", () => {
     cluster = createCluster();
   });
   afterEach(async () => {
+    mock.restoreAll();
     for (const replica of replicas.splice(0)) await replica.close();
     await cluster.close();
   });
@@ -90,17 +93,27 @@ describe("maxNamespacesPerOwner", () => {
     expect((await create(await start(), "d")).allowed).to.equal(true);
   });
 
-  it("does not count a namespace that was allowed, but not created within a minute", async () => {
+  it("counts a namespace that was allowed, but not created, for five seconds", async () => {
+    let now = Date.now();
+    mock.method(Date, "now", () => now);
     const replica = await start();
     for (const name of ["a", "b", "c"]) await create(replica, name);
+    now += 5_000;
     expect((await create(replica, "d")).allowed).to.equal(false);
-    const { now } = Date;
-    try {
-      Date.now = () => now() + 61_000;
-      expect((await create(replica, "d")).allowed).to.equal(true);
-    } finally {
-      Date.now = now;
-    }
+    now += 1;
+    expect((await create(replica, "d")).allowed).to.equal(true);
+  });
+
+  it("forgets the oldest reservations above 10,000, so that forged reviews can't fill the memory", async () => {
+    const time = Date.now();
+    mock.method(Date, "now", () => time);
+    const reservations = new Map(
+      Array.from({ length: 10_002 }, (_, index) => [`n${index}`, { creatorHash: "", time }]),
+    );
+    const context = { state: { reservations }, config: { maxNamespacesPerOwner: limit }, cluster: { list: () => [] } };
+    await reserveNamespace("a", { userInfo: { username: "alice" }, dryRun: true } as never, context as never);
+    expect(reservations.size).to.equal(10_000);
+    expect(reservations.keys().next().value).to.equal("n2");
   });
 
   it("counts existing namespaces, and counts a repeated request once", async () => {

@@ -17,6 +17,8 @@ function reviewBodyWith(fields: object, envelope: object = {}): string {
 
 /** Returns a JSON list that repeats an item. */
 const listOf = (item: string, count: number): string => `[${`${item},`.repeat(count - 1)}${item}]`;
+/** Counts the values of a JSON text as `docs/limits.md` defines it. */
+const countValues = (json: string): number => json.replaceAll(/"[^"]*"/g, "").replaceAll(/[^,:[{]/g, "").length;
 const tooManyLargeIntegers = listOf("9007199254740993", 2 ** 18 + 1);
 
 describe("decodeReview(body): DecodedReview", () => {
@@ -163,6 +165,18 @@ describe("decodeReview(body) of a complex object", () => {
     expect(getReason(`["\\\\",${listOf("0", MAX_VALUES)}]`)).to.equal("it has more than 262144 values");
   });
 
+  /** Returns a review with exactly this many values. */
+  function withValues(count: number): string {
+    const overhead = countValues(withObjects('{"a":0}', "null", "CREATE"));
+    return withObjects(`{"a":${listOf("0", count - overhead)}}`, "null", "CREATE");
+  }
+
+  it("accepts exactly the maximum number of values, and of large integers", () => {
+    expect(decode(withValues(MAX_VALUES)).tooComplex).to.equal(undefined);
+    expect(decode(withValues(MAX_VALUES + 1)).tooComplex).not.to.equal(undefined);
+    expect(getReason(listOf("9007199254740993", 2 ** 18), "UPDATE")).to.equal(undefined);
+  });
+
   it("limits an update to three times as many values", () => {
     expect(getReason(listOf("0", 3 * MAX_VALUES), "UPDATE")).to.equal("it has more than 786432 values");
   });
@@ -238,7 +252,9 @@ describe("decodeReview(body) of a complex object", () => {
   });
 
   it("rejects more values than an API server sends", () => {
-    expect(() => decode(withObjects(values(2 ** 22), "null", "CREATE")))
+    const maxSentValues = 3.25 * 2 ** 20;
+    expect(decode(withValues(maxSentValues)).tooComplex).not.to.equal(undefined);
+    expect(() => decode(withValues(maxSentValues + 1)))
       .to.throw(BadRequestError)
       .with.property("status", 413);
   });
@@ -262,6 +278,12 @@ describe("decodeConversionReview(body)", () => {
       expect(findExceededLimit(request.objects[1] as KubernetesObject)).to.equal(undefined);
     });
   }
+
+  it("accepts an object with exactly the maximum number of values", () => {
+    const overhead = countValues('{"apiVersion":"","kind":"","spec":0}');
+    const { request, findExceededLimit } = decodeWidgets(listOf("0", 1.5 * 2 ** 20 - overhead));
+    expect(findExceededLimit(request.objects[0] as KubernetesObject)).to.equal(undefined);
+  });
 
   it("rejects a review with too many large integers, instead of rounding them", () => {
     expect(() => decodeWidgets(tooManyLargeIntegers))
