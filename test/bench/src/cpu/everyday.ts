@@ -16,17 +16,21 @@ import { createBareVariant, createGatewrightVariant, type Variant } from "./vari
 
 const REVIEWS_PER_SECOND = 10;
 
-/** A round takes this many times `--seconds`, because Linux reports CPU time in ticks of 10 ms. */
-const DURATION_FACTOR = 10;
-
-/** Lets the servers finish their startup work, such as garbage collection. */
-const SETTLE_MS = 1_000;
+/** A round takes this many times `--seconds`, which is one minute by default. */
+const DURATION_FACTOR = 15;
 
 interface Case {
   readonly title: string;
   readonly scenario: Scenario;
   readonly body: string;
   readonly denial?: string;
+}
+
+interface Target {
+  readonly testCase: Case;
+  readonly variant: Variant;
+  /** CPU time per review in each round. */
+  readonly milliseconds: number[];
 }
 
 const CASES: readonly Case[] = [
@@ -50,28 +54,29 @@ export async function benchEveryday(
   const gatewright = createGatewrightVariant();
   const older = other && createGatewrightVariant(`Gatewright at ${other.name}`, { checkout: other.folder });
   const variants = [gatewright, ...(older ? [older] : []), ...peers, createBareVariant()];
-  const columns: Map<Variant, number>[][] = [];
-  for (const everydayCase of CASES) {
-    const rounds: Map<Variant, number>[] = [];
-    for (let round = 0; round < options.rounds; round++) {
-      options.log(`Ten reviews a second: ${everydayCase.title}, round ${round + 1} of ${options.rounds}`);
-      // Rotate the servers, because the first one to start is idle for the longest time.
-      const order = [...variants.slice(round % variants.length), ...variants.slice(0, round % variants.length)];
-      rounds.push(await measureRound(everydayCase, order, round + 1, options));
-    }
-    columns.push(rounds);
+  const targets = CASES.flatMap((testCase) =>
+    variants.map((variant): Target => ({ testCase, variant, milliseconds: [] })),
+  );
+  for (let round = 1; round <= options.rounds; round++) {
+    options.log(`Ten reviews a second, round ${round} of ${options.rounds}`);
+    // Alternate the order, so that no server always follows the same one.
+    await measureRound(round % 2 === 0 ? targets.toReversed() : targets, round, options);
   }
-  const formatRow = (name: string, getValue: (get: (variant: Variant) => number) => number) => [
-    name,
-    ...columns.map((rounds) =>
-      formatMedianAndRange(rounds.map((round) => getValue((key) => round.get(key) as number))),
-    ),
-  ];
+  const getSamples = (testCase: Case, variant: Variant) =>
+    targets.find((target) => target.testCase === testCase && target.variant === variant)?.milliseconds ?? [];
+  const getRatios = (testCase: Case, variant: Variant) =>
+    getSamples(testCase, gatewright).map((sample, round) => sample / (getSamples(testCase, variant)[round] as number));
   const rows = [
-    ...variants.map((variant) => formatRow(variant.name, (get) => get(variant))),
+    ...variants.map((variant) => [
+      variant.name,
+      ...CASES.map((testCase) => formatMedianAndRange(getSamples(testCase, variant))),
+    ]),
     ...variants
       .slice(1)
-      .map((variant) => formatRow(`Ratio: Gatewright / ${variant.name}`, (get) => get(gatewright) / get(variant))),
+      .map((variant) => [
+        `Ratio: Gatewright / ${variant.name}`,
+        ...CASES.map((testCase) => formatMedianAndRange(getRatios(testCase, variant))),
+      ]),
   ];
   const header = ["Server", ...CASES.map(({ title }) => `${title}: CPU time per review (ms)`)];
   const note = `Each round starts new processes, and sends each ${options.seconds * DURATION_FACTOR} s of 4 KB reviews. The CPU time includes that between
@@ -79,41 +84,40 @@ reviews. Only Gatewright logs denials, and the bare server allows everything.\n`
   return `${formatTable("Ten reviews a second, from a cold start", header, rows)}\n${note}`;
 }
 
-/** Starts all servers, which then take turns. Returns each one's CPU time per review, in milliseconds. */
+/** Starts all servers, which then take turns. Adds a sample to each target. */
 async function measureRound(
-  everydayCase: Case,
-  variants: readonly Variant[],
+  targets: readonly Target[],
   hashSeed: number,
   { certificate, seconds }: MeasureOptions,
-): Promise<Map<Variant, number>> {
-  const { scenario, body } = everydayCase;
+): Promise<void> {
   const reviewCount = Math.ceil(seconds * DURATION_FACTOR * REVIEWS_PER_SECOND);
   const intervalMs = 1_000 / REVIEWS_PER_SECOND;
   // The benchmark's certificate is self-signed.
   const agent = new Agent({ keepAlive: true, rejectUnauthorized: false });
-  const servers = new Map<Variant, ServerProcess>();
+  // Start them together, because V8 collects the garbage from startup several seconds later.
+  const starting = targets.map(({ testCase: { scenario }, variant }, index) =>
+    variant.start({ ...certificate, scenario, port: FIRST_PORT + index, hashSeed }),
+  );
   try {
-    for (const [index, variant] of variants.entries()) {
-      servers.set(variant, await variant.start({ ...certificate, scenario, port: FIRST_PORT + index, hashSeed }));
-    }
-    await delay(SETTLE_MS);
+    const servers = await Promise.all(starting);
     const startAt = performance.now();
-    const results = [...servers].map(async ([variant, server], index) => {
-      const url = `https://127.0.0.1:${server.port}/${scenario.phase}/pods.gatewright.dev?timeout=10s`;
-      const expected = getExpectation(everydayCase, variant);
+    const measuring = targets.map(async ({ testCase, variant, milliseconds }, index) => {
+      const server = servers[index] as ServerProcess;
+      const url = `https://127.0.0.1:${server.port}/${testCase.scenario.phase}/pods.gatewright.dev?timeout=10s`;
+      const expected = getExpectation(testCase, variant);
       const cpuSecondsBefore = server.cpuSeconds();
       for (let review = 0; review < reviewCount; review++) {
-        await delay(Math.max(0, startAt + (review + index / servers.size) * intervalMs - performance.now()));
+        await delay(Math.max(0, startAt + (review + index / targets.length) * intervalMs - performance.now()));
         const outgoing = request(url, { method: "POST", headers: { "content-type": "application/json" }, agent });
-        const [response] = (await once(outgoing.end(body), "response")) as [IncomingMessage];
-        checkResponse(body, await text(response), expected);
+        const [response] = (await once(outgoing.end(testCase.body), "response")) as [IncomingMessage];
+        checkResponse(testCase.body, await text(response), expected);
       }
-      return [variant, ((server.cpuSeconds() - cpuSecondsBefore) * 1_000) / reviewCount] as const;
+      milliseconds.push(((server.cpuSeconds() - cpuSecondsBefore) * 1_000) / reviewCount);
     });
-    return new Map(await Promise.all(results));
+    await Promise.all(measuring);
   } finally {
     agent.destroy();
-    for (const server of servers.values()) await server.stop();
+    await Promise.allSettled(starting.map(async (server) => (await server).stop()));
   }
 }
 
