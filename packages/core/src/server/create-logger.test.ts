@@ -42,6 +42,18 @@ describe("createLogger(level): Logger", () => {
     }
   });
 
+  it("doesn't block if nobody reads the output", async () => {
+    const code = 'for (let i = 0; i < 1_000; i++) log.info("a".repeat(10_000)); console.error("done");';
+    const child = spawn(process.execPath, toArguments("info", code));
+    try {
+      const [text] = await once(child.stderr, "data", { signal: AbortSignal.timeout(15_000) });
+      expect(String(text)).to.equal("done\n");
+    } finally {
+      child.kill("SIGKILL");
+      child.stdout.destroy();
+    }
+  });
+
   it("reports its level and those above as enabled", () => {
     const methods = ["debug", "info", "warn", "error"] as const;
     const enabled = (level: LogLevel) => methods.filter((method) => createLogger(level).isLevelEnabled?.(method));
