@@ -233,7 +233,8 @@ if (chosenGroups.includes("readme") || chosenGroups.includes("others")) {
 const queue = chosenGroups.flatMap((name) => groups[name]());
 const runningJobs = new Set<Job>();
 const reminder = setInterval(() => {
-  console.log(`Still running: ${[...runningJobs].map(({ prefix = "", name }) => prefix + name).join(", ")}`);
+  const names = [...runningJobs].map(({ prefix = "", name }) => prefix + name);
+  console.log(`${counts.pass + counts.fail} tests done, still running: ${names.join(", ")}`);
 }, SILENCE_MS).unref();
 const testProgress = new TestProgress(queue, (line) => {
   console.log(line);
