@@ -116,7 +116,12 @@ describe("npm create gatewright", () => {
       import { defineConfig } from "@gatewright/server";
       export default defineConfig({ port: 0, host: "127.0.0.1", webhooks: { "a.example.com": { plugins: [noLatestTag()] } } });`,
     ],
-    policies: ["local.yaml", `port: 0\nhost: 127.0.0.1\n${toYaml('"@gatewright/policies/no-latest-tag"')}`],
+    policies: [
+      "local.yaml",
+      `port: 0
+host: 127.0.0.1
+webhooks: { a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-latest-tag" }] } }`,
+    ],
   } as const;
   for (const [template, [file, config]] of Object.entries(configsWithPolicy)) {
     it(`creates a ${template} project that starts with a built-in policy after npm ci --omit=dev`, async () => {
