@@ -121,7 +121,9 @@ describe("the site", () => {
       "Recipes",
       "Examples",
       "Reference plugins",
+      "Packages",
       "Built-in policies",
+      "Extras and tools",
     ]);
   });
 
