@@ -22,7 +22,7 @@ allowBuilds:
 
 # The version of the devDependency `node`, which runs all scripts. Otherwise, pnpm compares
 # `engines` with the Node that only starts the installation, and warns for each package on Node 20.
-nodeVersion: 24.21.0
+nodeVersion: 24.24.0
 
 linkWorkspacePackages: true
 # One copy of each workspace package, linked: a built `dist` is seen at once.
