@@ -9,6 +9,9 @@ pods=10.244.0.0/16 services=10.96.0.0/16 nodes=172.30.0
 export KUBECONFIG=$cache/kubeconfig PATH=$bin:$PATH
 mkdir -p "$bin" "$run" "$pki" "$state" "$sockets"
 
+# Prints PATH without $bin, which every calling script has prepended. Docker's containerd can't use our newer shim.
+system_path() { tr : '\n' <<<"$PATH" | grep -vxF "$bin" | paste -sd :; }
+
 is_running() { [ -s "$run/$1.pid" ] && kill -0 "$(cat "$run/$1.pid")" 2>/dev/null; }
 
 start() { # <name> <command...>
