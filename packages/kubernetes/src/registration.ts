@@ -37,9 +37,18 @@ export {
 } from "./registration/deployment.ts";
 export { ensureRegistrationOwner, type InstallationNames } from "./registration/ensure-owner.ts";
 export {
+  checkFirstInstallation,
+  type FirstInstallationResult,
+  isFirstInstallation,
+  NOT_ENFORCED_YET,
+  PENDING_ANNOTATION,
+} from "./registration/first-installation.ts";
+export {
   createReachabilityEndpoint,
   findPersistentReachabilityError,
   findReachabilityError,
+  isProbeRejected,
+  type ProbeOptions,
   REACHABILITY_ADVICE,
 } from "./registration/reachability.ts";
 export {
@@ -49,7 +58,7 @@ export {
 export { RULES_ANNOTATION } from "./registration/rollout-roles.ts";
 export { getServiceError, type Pod } from "./registration/service.ts";
 export {
-  findOtherOwner,
+  findNameConflict,
   type LiveConfigurations,
   type RemovedConfiguration,
   readConfigurations,

@@ -8,6 +8,7 @@ import type {
 } from "@gatewright/core";
 import type { Registration } from "@gatewright/core/config";
 import { type CertificateSource, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
+import { withReachability } from "@gatewright/test-helpers";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { Registry } from "prom-client";
 import { CONFIGURATIONS } from "../src/configurations/webhook-configurations.ts";
@@ -66,11 +67,14 @@ export interface TestRegistrationOptions extends RegisterWebhooksOptions {
   revertIntervalMs?: number;
   trustMs?: number;
   repeatMs?: number;
+  loadMs?: number;
+  /** The result of each reachability check. @default true, although no server is listening */
+  isReachable?: boolean | "ask the API server";
 }
 
 /** Starts the registration of webhooks for a test, with short times between the checks. */
 export async function startTestRegistration(options: TestRegistrationOptions): Promise<TestRegistration> {
-  const { connection, certificate, unready = [], roleNamespaces, ...overrides } = options;
+  const { connection, certificate, unready = [], roleNamespaces, isReachable = true, ...overrides } = options;
   const { endpoints = [endpoint("a.example.com", "validate")], conversions = [] } = options;
   const lines: string[] = [];
   const log = createRecordingLogger(lines);
@@ -90,7 +94,8 @@ export async function startTestRegistration(options: TestRegistrationOptions): P
   const registration = await startRegistration(
     { settleSeconds: 0, ...overrides },
     {
-      connection: async () => connection,
+      connection: async () =>
+        isReachable === "ask the API server" ? connection : withReachability(connection, isReachable),
       endpoints,
       conversions,
       port: 8443,

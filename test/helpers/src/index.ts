@@ -5,3 +5,4 @@ export type { EtcdCluster, EtcdMember, EtcdOptions } from "./etcd/types.ts";
 export { requireGoModule } from "./go-module.ts";
 export { startTcpProxy, type TcpProxy } from "./tcp-proxy.ts";
 export { waitForAuthorizer } from "./wait-for-authorizer.ts";
+export { withReachability } from "./with-reachability.ts";

@@ -10,14 +10,26 @@ const CHECK_LABEL = "gatewright.dev/reachability-check";
 /** Longer than the maximum timeout of a webhook, so that the API server can report which one failed. */
 const PROBE_TIMEOUT_MS = 35_000;
 /** How long an API server may take to load new webhook configurations. */
-const LOAD_TIMEOUT_MS = 10_000;
+export const LOAD_TIMEOUT_MS = 10_000;
 const RETRY_MS = 1_000;
 
 /** The end of an API server's error, from `failed calling webhook "pods.example.com"` on. Captures the name. */
 const FAILED_CALL = /failed calling webhook "([^"]+)".*/s;
 
 /** What to do if the API server cannot call the webhooks. @internal */
-export const REACHABILITY_ADVICE = "Check the server's Service, its EndpointSlices, NetworkPolicies and firewalls";
+export const REACHABILITY_ADVICE =
+  "Check the server's Service, its EndpointSlices, NetworkPolicies and firewalls, " +
+  "and whether a service mesh intercepts the server's port";
+
+/** The reason if the API server admits the probe without calling the server. */
+export const NOT_CALLED = "the API server does not call the registered webhooks";
+
+/** @internal */
+export interface ProbeOptions {
+  readonly signal?: AbortSignal;
+  /** How long to retry, in milliseconds. @default 10000 */
+  readonly loadMs?: number;
+}
 
 /**
  * Returns a webhook that receives only the requests of `findReachabilityError`. Register this webhook together with the
@@ -81,7 +93,17 @@ export async function findReachabilityError(
     if (!webhooks.some((webhook) => webhook.name === failedWebhook)) throw error;
     return reason;
   }
-  return isReached ? undefined : "the API server does not call the registered webhooks";
+  return isReached ? undefined : NOT_CALLED;
+}
+
+/**
+ * Returns whether an error of `findReachabilityError` means that the probe cannot run, because RBAC, a policy or another
+ * server's webhook rejects it. Returns false if the API server is only unavailable.
+ * @internal
+ */
+export function isProbeRejected(error: unknown): error is Error {
+  const { status = 0, message = "" } = error as { status?: number; message?: string };
+  return message.includes(' webhook "') || (status >= 400 && status < 500 && status !== 401 && status !== 429);
 }
 
 /**
@@ -92,9 +114,9 @@ export async function findPersistentReachabilityError(
   connection: Pick<ClusterConnection, "create">,
   registration: { readonly name: string; readonly namespace: string },
   webhooks: readonly Pick<WebhookEndpoint, "name">[],
-  signal?: AbortSignal,
+  { signal, loadMs = LOAD_TIMEOUT_MS }: ProbeOptions = {},
 ): Promise<string | undefined> {
-  const deadline = performance.now() + LOAD_TIMEOUT_MS;
+  const deadline = performance.now() + loadMs;
   for (;;) {
     const reason = await findReachabilityError(connection, registration, webhooks, signal);
     if (reason === undefined || performance.now() >= deadline) return reason;
@@ -106,34 +128,38 @@ export async function findPersistentReachabilityError(
  * Periodically checks whether the API server can call the webhooks, until shutdown.
  *
  * @param isCurrent - returns whether this server has registered the webhooks, as the leader
+ * @param isPending - returns whether this server is the leader, and a first installation has failed its own check
  */
 export async function watchReachability(
   { connection, settings, endpoints, log, registry, timings, signal }: RegistrationTask,
-  isCurrent: () => boolean,
+  { isCurrent, isPending }: { isCurrent(): boolean; isPending(): boolean },
 ): Promise<void> {
-  const gauge = new Gauge({
+  let wasReachable: boolean | undefined;
+  new Gauge({
     name: "gatewright_registration_reachable",
     help: "1 if the API server can call the webhooks; only the leader has this metric",
     registers: [registry],
+    collect() {
+      const isReachable = isPending() ? false : wasReachable;
+      if (isReachable === undefined) this.remove();
+      else this.set(Number(isReachable));
+    },
   });
-  let wasReachable = true;
   const check = async (): Promise<void> => {
     if (!isCurrent()) {
-      gauge.remove();
-      wasReachable = true;
+      wasReachable = undefined;
       return;
     }
     try {
-      const reason = await findPersistentReachabilityError(connection, settings, endpoints, signal);
+      const reason = await findPersistentReachabilityError(connection, settings, endpoints, { ...timings, signal });
       if (reason !== undefined) {
         const message =
           "the API server cannot call the webhooks, so requests fail or pass without a review. " + REACHABILITY_ADVICE;
         log.error({ reason }, message);
-      } else if (!wasReachable) {
+      } else if (wasReachable === false) {
         log.info("the API server can call the webhooks again");
       }
       wasReachable = reason === undefined;
-      gauge.set(Number(wasReachable));
     } catch (err) {
       log.debug({ err }, "cannot check whether the API server can call the webhooks; retrying");
     }

@@ -1,17 +1,23 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import type { RegistrationContext } from "@gatewright/core/config";
 import { Counter } from "prom-client";
-import { type WebhookConfiguration, webhookConfigurations } from "../configurations/webhook-configurations.ts";
+import {
+  type WebhookConfiguration,
+  type WebhookConfigurationsOptions,
+  webhookConfigurations,
+} from "../configurations/webhook-configurations.ts";
 import { sleep } from "../wait.ts";
 import { CA_OVERLAP_MS, getTrustError, mergeCaBundle } from "./ca-bundle.ts";
 import { CONVERSIONS_REMAIN_WARNING } from "./conversion-webhooks.ts";
 import { createRolloutCheck, getDeployment, getPodTemplate, isUnregistered } from "./deployment.ts";
 import { ensureRegistrationOwner } from "./ensure-owner.ts";
+import { checkFirstInstallation, isFirstInstallation } from "./first-installation.ts";
+import { LOAD_TIMEOUT_MS } from "./reachability.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { createRoleUpdater } from "./rollout-roles.ts";
 import { getServiceError, type Pod, SERVICES } from "./service.ts";
 import {
-  findOtherOwner,
+  findNameConflict,
   isOutdated,
   type LiveConfigurations,
   readConfigurations,
@@ -31,6 +37,8 @@ export const DEFAULT_TIMINGS = {
   overlapMs: CA_OVERLAP_MS,
   /** Time after which all API servers use a changed `caBundle`. */
   trustMs: 10_000,
+  /** Time after which all API servers call new webhooks, so that a failed reachability check counts. */
+  loadMs: LOAD_TIMEOUT_MS,
   /** Time after which a lasting error is logged again, because `gatewright status` reads only recent lines. */
   repeatMs: 300_000,
 };
@@ -46,10 +54,15 @@ export interface RegistrationTask extends Omit<RegistrationContext, "connection"
   readonly signal: AbortSignal;
 }
 
+/** Thrown while a first installation waits until the API server can call this server. */
+export class UnreachableError extends Error {}
+
 /** Registers and unregisters the webhooks. Only the leader of all replicas registers them. */
 export class Registrar {
   /** Whether all replicas had the newest version at the last registration. */
   isRolledOut = true;
+  /** Whether this replica has ever seen a plugin's webhook. If it has, missing webhooks are drift, and never wait. */
+  hasSeenWebhooks = false;
   readonly #task: RegistrationTask;
   readonly #checkRollout: ReturnType<typeof createRolloutCheck>;
   readonly #updateRoles: ReturnType<typeof createRoleUpdater>;
@@ -76,10 +89,11 @@ export class Registrar {
   /**
    * Registers the webhooks, or reverts changes by other clients. Returns the reason if this must wait.
    *
+   * @param isChecked - whether a first installation has just checked that the API server can call this server
    * @throws Error if the webhooks cannot be registered until an administrator changes the installation
    */
-  async register(isLeader: () => boolean): Promise<string | undefined> {
-    const { connection, settings, unready } = this.#task;
+  async register(isLeader: () => boolean, isChecked = false): Promise<string | undefined> {
+    const { connection, settings, endpoints, unready } = this.#task;
     const deployment = await getDeployment(connection, settings);
     if (isUnregistered(deployment)) {
       await this.#removeLeftovers();
@@ -97,14 +111,11 @@ export class Registrar {
     const [deleted] = this.#deletedDependencies;
     if (deleted !== undefined) throw new Error(`${deleted} was deleted: apply the manifests again`);
     const live = await readConfigurations(connection, settings.name);
-    const otherOwner = findOtherOwner(live, settings.installation);
-    if (otherOwner !== undefined) {
-      throw new Error(
-        `the webhook configurations "${settings.name}" belong to ${otherOwner}: choose another registration.name`,
-      );
-    }
+    const conflict = findNameConflict(live, settings);
+    if (conflict !== undefined) throw new Error(conflict);
     this.isRolledOut = rollout.state === "complete";
-    const desired = await this.#createConfigurations(live, deployment);
+    const options = await this.#getConfigurationOptions(live, deployment);
+    const desired = webhookConfigurations(endpoints, options);
     // New webhooks wait until all replicas can serve them. Drift is reverted without waiting.
     if (isOutdated(desired, live)) {
       if (rollout.state === "waiting") return rollout.reason;
@@ -113,9 +124,24 @@ export class Registrar {
     }
     // Check as late as possible, because the Lease can be lost during the calls above.
     if (!isLeader()) return undefined;
+    if (!isChecked && !this.hasSeenWebhooks && isFirstInstallation(desired, live)) {
+      await this.#assertReachable(options, live);
+      // Start over, because the cluster may have changed during the check.
+      return this.register(isLeader, true);
+    }
     await this.#write(desired, live);
     if (this.isRolledOut) await this.#updateRoles(deployment);
     return undefined;
+  }
+
+  async #assertReachable(options: WebhookConfigurationsOptions, live: LiveConfigurations): Promise<void> {
+    const { connection, log, timings, signal } = this.#task;
+    const result = await checkFirstInstallation(connection, options, { ...timings, live, signal });
+    if (result.state === "unreachable") throw new UnreachableError(result.reason);
+    if (result.state === "skipped") {
+      const message = "cannot check whether the API server can call the webhooks; registering them anyway";
+      log.warn({ reason: result.reason }, message);
+    }
   }
 
   /** Deletes configurations that were written while `gatewright unregister` was running. */
@@ -192,22 +218,22 @@ export class Registrar {
     return getServiceError(connection, settings, { pod, port });
   }
 
-  async #createConfigurations(
+  async #getConfigurationOptions(
     live: LiveConfigurations,
     deployment: KubernetesObject | undefined,
-  ): Promise<WebhookConfiguration[]> {
-    const { connection, settings, endpoints, certificate, timings } = this.#task;
+  ): Promise<WebhookConfigurationsOptions> {
+    const { connection, settings, certificate, timings } = this.#task;
     const { isRolledOut } = this;
     const ownBundle = certificate.caBundle?.();
     const caBundle =
       ownBundle && mergeCaBundle(ownBundle, live, settings.clientConfig, { isRolledOut, overlapMs: timings.overlapMs });
-    return webhookConfigurations(endpoints, {
+    return {
       ...settings,
       ownerReferences: [await ensureRegistrationOwner(connection, settings, deployment)],
       caBundle,
       // With both, cert-manager and this server would overwrite each other's `caBundle`.
       certManager: caBundle === undefined ? settings.certManager : undefined,
-    });
+    };
   }
 
   async #write(desired: WebhookConfiguration[], live: LiveConfigurations): Promise<void> {

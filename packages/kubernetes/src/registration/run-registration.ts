@@ -17,8 +17,9 @@ import { createSyncLoop, sleep } from "../wait.ts";
 import { addOwnCa, callsServer, findUntrustingWebhooks } from "./ca-bundle.ts";
 import { ConversionRegistrar } from "./conversion-registrar.ts";
 import { getDeployment, isRollingOut, waitForOtherReplica } from "./deployment.ts";
-import { createReachabilityEndpoint, watchReachability } from "./reachability.ts";
-import { DEFAULT_TIMINGS, Registrar, type RegistrationTask } from "./registrar.ts";
+import { hasPluginWebhook, NOT_ENFORCED_YET } from "./first-installation.ts";
+import { createReachabilityEndpoint, REACHABILITY_ADVICE, watchReachability } from "./reachability.ts";
+import { DEFAULT_TIMINGS, Registrar, type RegistrationTask, UnreachableError } from "./registrar.ts";
 import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration-settings.ts";
 import { getPodName, getReplicaError } from "./replica.ts";
 import { SERVICES } from "./service.ts";
@@ -76,6 +77,8 @@ class ReplicaRegistration implements Registration {
   #wasTrusted = false;
   /** Whether this replica is the leader, and the registered webhooks are up to date. */
   #isCurrent = false;
+  /** Whether the last update was a first installation that the API server could not call. */
+  #isPending = false;
   /** Whether an error has been logged since the last successful update. */
   #hasFailed = false;
   /** The result of the first call to `close`, which later calls share. */
@@ -96,6 +99,10 @@ class ReplicaRegistration implements Registration {
       cache.subscribe((_, after) => {
         if (after !== undefined) this.#addRemovedPaths(after);
         wake();
+      });
+      cache.subscribe((_, after) => {
+        const isOwn = after !== undefined && belongsToInstallation(after, settings.installation);
+        if (isOwn && hasPluginWebhook(after)) this.#registrar.hasSeenWebhooks = true;
       });
     }
     const { service } = settings.clientConfig;
@@ -125,7 +132,10 @@ class ReplicaRegistration implements Registration {
     this.#addMetrics();
     void this.#run();
     void this.#conversions.run(() => this.#lease.isHeld());
-    void watchReachability(this.#task, () => this.#isCurrent);
+    void watchReachability(this.#task, {
+      isCurrent: () => this.#isCurrent,
+      isPending: () => this.#isPending && this.#lease.isHeld(),
+    });
   }
 
   #watchDependency(kind: string, resource: string, { name, namespace }: { name: string; namespace: string }): void {
@@ -182,6 +192,7 @@ class ReplicaRegistration implements Registration {
       const reason = await this.#update();
       if (this.#hasFailed) log.info({ state: "recovered" }, "the registration has recovered");
       this.#hasFailed = false;
+      this.#isPending = false;
       this.#errorFilter.reset();
       if (reason === undefined) {
         this.#waitingFilter.reset();
@@ -191,6 +202,7 @@ class ReplicaRegistration implements Registration {
       return reason;
     } catch (err) {
       this.#isCurrent = false;
+      this.#isPending = err instanceof UnreachableError;
       this.#waitingFilter.reset();
       this.#reportError(err);
       return (err as Error).message;
@@ -203,12 +215,16 @@ class ReplicaRegistration implements Registration {
     const { status, message } = err as { status?: number; message: string };
     const isExpected = signal.aborted || status === 409 || !this.#errorFilter.shouldLog(message);
     if (!isExpected) this.#hasFailed = true;
+    const level = isExpected ? "debug" : "error";
+    if (err instanceof UnreachableError) {
+      return log[level]({ state: "failed", reason: message, advice: REACHABILITY_ADVICE }, NOT_ENFORCED_YET);
+    }
     // Applying a second installation with the same name takes this server's permissions away.
     const advice =
       `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, ` +
       "or rename the installation if another namespace has one with the same name";
     const fields = isMissingPermission(err) ? { reason: message, advice } : { reason: message };
-    log[isExpected ? "debug" : "error"]({ state: "failed", ...fields }, "cannot register the webhooks; retrying");
+    log[level]({ state: "failed", ...fields }, "cannot register the webhooks; retrying");
   }
 
   #addMetrics(): void {

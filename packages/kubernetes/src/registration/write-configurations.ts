@@ -13,6 +13,7 @@ import {
   PHASES,
   type WebhookConfiguration,
 } from "../configurations/webhook-configurations.ts";
+import type { RegistrationSettings } from "./registration-settings.ts";
 
 /** The registered mutating and validating configuration. @internal */
 export type LiveConfigurations = Readonly<Record<Phase, LiveConfiguration | undefined>>;
@@ -32,13 +33,23 @@ export function listExisting(live: LiveConfigurations): LiveConfiguration[] {
 }
 
 /**
- * Returns the other owner of webhook configurations with this name: an installation, or the text `another client`.
- * Returns undefined if they do not exist, or belong to this installation.
+ * Returns an error message if another installation or another client has webhook configurations with this name.
  * @internal
  */
-export function findOtherOwner(live: LiveConfigurations, installation: string): string | undefined {
+export function findNameConflict(
+  live: LiveConfigurations,
+  { name, deployment, installation }: Pick<RegistrationSettings, "name" | "deployment" | "installation">,
+): string | undefined {
   const other = listExisting(live).find((configuration) => !belongsToInstallation(configuration, installation));
-  return other && (other.metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? "another client");
+  if (other === undefined) return undefined;
+  const owner = other.metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? "another client";
+  // Installations with the same Deployment name also share their ClusterRole, which `registration.name` doesn't rename.
+  const sharesDeploymentName = owner.endsWith(`/${deployment}`);
+  const settings = [
+    ...(sharesDeploymentName ? ["deployment.name"] : []),
+    ...(sharesDeploymentName && name === deployment ? [] : ["registration.name"]),
+  ];
+  return `the webhook configurations "${name}" belong to ${owner}: choose another ${settings.join(" and ")}`;
 }
 
 /**

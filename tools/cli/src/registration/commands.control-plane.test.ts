@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { parse } from "yaml";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
+import { denyProbes } from "../../test/deny-probes.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
@@ -48,7 +49,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     expect([exitCode, stdout.match(/created \(server dry run\)/g)?.length]).to.deep.equal([0, 2]);
   });
 
-  it("registers only with a ready Deployment and a Service, and reports unreachable webhooks", async () => {
+  it("registers only with a ready Deployment and a Service", async () => {
     const path = "/apis/apps/v1/namespaces/gatewright-system/deployments";
     expect(await run("register", ...kubeconfigArgs())).to.deep.include({ code: 1, out: "" });
     await plane.request("/api/v1/namespaces", {
@@ -73,8 +74,37 @@ describe("gatewright register and unregister, with a real API server", () => {
     await plane.request("/api/v1/namespaces/gatewright-system/services", {
       body: { metadata: { name: "gatewright" }, spec: service },
     });
+  });
+
+  // There are no servers behind this Deployment.
+  it("registers no plugin's webhook until the API server can call the server, and status says so", async () => {
+    const notEnforced = /nothing is enforced yet, because .*: failed calling webhook.*service mesh/s;
+    const { code, out, err } = await run("register", "--no-wait", ...kubeconfigArgs());
+    expect([code, out]).to.deep.equal([1, ""]);
+    expect(err).to.match(notEnforced);
+    const names = await plane.kubectl(["get", KINDS.join(), "-o", "jsonpath={.items[*].webhooks[*].name}"]);
+    expect(names.stdout).to.equal("gatewright.reachable.gatewright.dev");
+    const status = await run("status", "-o", "json", ...kubeconfigArgs());
+    expect(status.code).to.equal(1);
+    expect(status.out).to.match(notEnforced);
+  });
+
+  it("registers with a warning if a policy denies the check", async () => {
+    const allowProbes = await denyProbes(plane);
+    expect((await run("status", "-o", "json", ...kubeconfigArgs())).out).to.include("nothing is enforced yet");
+    // The second run is an upgrade.
+    for (let round = 0; round < 2; round++) {
+      const { code, err } = await run("register", ...kubeconfigArgs());
+      expect(code, err).to.equal(0);
+      expect(err).to.match(/^warning: cannot check whether the API server can call the webhooks: .*deny-probes.*\n$/);
+      for (const kind of KINDS) expect(await getHttpStatus(kind)).to.equal(200);
+    }
+    await allowProbes();
+    expect((await run("status", "-o", "json", ...kubeconfigArgs())).out).not.to.include("nothing is enforced yet");
+  });
+
+  it("reports registered webhooks that the API server cannot call, and keeps them", async () => {
     const { code, out, err } = await run("register", ...kubeconfigArgs());
-    // There are no servers behind this Deployment.
     expect(err).to.include("the webhooks are registered, but the API server cannot call them: ");
     expect(code).to.equal(1);
     expect(out.split("\n")[1]).to.match(/^MutatingWebhookConfiguration +gatewright +pods\.example\.com +Fail$/);
@@ -93,6 +123,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     for (const kind of KINDS) expect(await getHttpStatus(kind)).to.equal(404);
 
     await folder.write("gatewright.yaml", FILE);
+    await denyProbes(plane);
     expect((await run("register", "--no-wait", ...kubeconfigArgs())).code).to.equal(0);
     const typo = await run("unregister", "--name", "gatewrihgt", ...kubeconfigArgs());
     expect(typo.code).to.equal(1);

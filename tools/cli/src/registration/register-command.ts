@@ -28,7 +28,7 @@ export function registerCommand(terminal: Terminal): Command {
   const command = new Command("register")
     .summary("wait for the rollout, register the webhooks, and check that they respond")
     .description(
-      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. It fails if webhook configurations or a NetworkPolicy that you removed from the file are still active. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
+      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. On a first installation, the plugins' webhooks are registered only after that check has passed. The command fails if webhook configurations or a NetworkPolicy that you removed from the file are still active. It also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
     )
     .addOption(configOption())
     .option(
@@ -37,7 +37,7 @@ export function registerCommand(terminal: Terminal): Command {
     )
     .option("--ca-file <file>", "PEM file with the CA that issued the server's certificate; overrides tls.files.ca")
     .option("--timeout <seconds>", "maximum time to wait for the Deployment", wholeNumber(0, 999_999), 300)
-    .option("--no-wait", "register now, without waiting for the replicas")
+    .option("--no-wait", "don't wait for the rollout; a first installation still needs a replica that responds")
     .option("--dry-run", "show the webhook configurations; no cluster is needed")
     .addOption(outputOption())
     .action((options: Options) => run(terminal, options));
@@ -74,8 +74,13 @@ async function assertNoObsoleteObjects(terminal: Terminal, options: Options): Pr
 async function registerWebhooks(terminal: Terminal, options: Options): Promise<void> {
   const { planRegistration } = await import("./plan-registration.ts");
   const { register } = await import("./register.ts");
-  const { findOutageWarnings, findPersistentReachabilityError, formatOutageWarning, REACHABILITY_ADVICE } =
-    await import("@gatewright/kubernetes/registration");
+  const {
+    findOutageWarnings,
+    findPersistentReachabilityError,
+    formatOutageWarning,
+    isProbeRejected,
+    REACHABILITY_ADVICE,
+  } = await import("@gatewright/kubernetes/registration");
   const { config, caFile, namespace } = options;
   const plan = await planRegistration(terminal, config, caFile, namespace);
   for (const warning of findOutageWarnings(plan.endpoints)) {
@@ -98,13 +103,23 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
     return writeConfigurationList(terminal, options.output, items);
   }
   const timeoutSeconds = options.wait ? options.timeout : undefined;
+  let skipReason: string | undefined;
+  const onCheckSkipped = (reason: string) => {
+    skipReason = reason;
+  };
   const { registered, reachabilityError } = await withCluster(terminal, options, async (connection, showProgress) => {
-    const configurations = await register(connection, plan, { timeoutSeconds, showProgress });
+    const configurations = await register(connection, plan, { timeoutSeconds, showProgress, onCheckSkipped });
     const error = options.wait
-      ? await findPersistentReachabilityError(connection, plan.settings, plan.endpoints)
+      ? await findPersistentReachabilityError(connection, plan.settings, plan.endpoints).catch((thrown: unknown) => {
+          if (!isProbeRejected(thrown)) throw thrown;
+          onCheckSkipped(thrown.message);
+        })
       : undefined;
     return { registered: configurations, reachabilityError: error };
   });
+  if (skipReason !== undefined) {
+    terminal.stderr.write(`warning: cannot check whether the API server can call the webhooks: ${skipReason}\n`);
+  }
   reportConversions("has");
   await writeConfigurationList(terminal, options.output, registered);
   if (reachabilityError !== undefined) {

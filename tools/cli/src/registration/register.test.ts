@@ -1,5 +1,6 @@
 import type { ClusterConnection } from "@gatewright/core";
 import { CONFIGURATIONS } from "@gatewright/kubernetes/registration";
+import { withReachability } from "@gatewright/test-helpers";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -47,7 +48,7 @@ function createCluster(): ClusterConnection {
       spec: { selector: labels, ports: [{ port: 443, targetPort: "https" }] },
     })),
   ];
-  return createFakeCluster({ objects });
+  return withReachability(createFakeCluster({ objects }), true);
 }
 
 describe("webhook registration", () => {
@@ -118,7 +119,7 @@ describe("webhook registration", () => {
     const kind = "ValidatingWebhookConfiguration";
     await connection.create(CONFIGURATIONS.validate, { apiVersion, kind, metadata }, AS_TEST);
     expect(await rejection(register(connection, await plan(), options))).to.include(
-      '1: a webhook configuration "gatewright" already exists and belongs to another client',
+      '1: the webhook configurations "gatewright" belong to another client: choose another registration.name',
     );
     expect(await rejection(unregister(connection, serverNames))).to.match(
       /^1: ValidatingWebhookConfiguration gatewright was not created by Gatewright and was not deleted/,
@@ -131,6 +132,21 @@ describe("webhook registration", () => {
     );
     expect(await getValidatingConfiguration(connection)).to.not.equal(undefined);
   });
+
+  for (const [owner, registration, advice] of [
+    ["elsewhere/gatewright", "", "deployment.name"],
+    ["elsewhere/gatewright", "name: gates,", "deployment.name and registration.name"],
+    ["elsewhere/other", "", "registration.name"],
+  ] as const) {
+    it(`advises another ${advice} if ${owner} has the same webhook configurations`, async () => {
+      const connection = createCluster();
+      const planned = await plan(FILE.replace("settleSeconds", `${registration} settleSeconds`));
+      const metadata = { name: planned.settings.name, annotations: { "gatewright.dev/installation": owner } };
+      const other = { apiVersion: "admissionregistration.k8s.io/v1", kind: "ValidatingWebhookConfiguration", metadata };
+      await connection.create(CONFIGURATIONS.validate, other, AS_TEST);
+      expect((await rejection(register(connection, planned, options))).split(": choose another ")[1]).to.equal(advice);
+    });
+  }
 
   it("marks the Deployment as unregistered from unregister() until the next register()", async () => {
     const connection = createCluster();

@@ -5,15 +5,20 @@ import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/ku
 import { decodeSecret, getCalledHost, SECRETS, type Secret } from "@gatewright/kubernetes/certificates";
 import {
   CRDS,
+  checkFirstInstallation,
   createRolloutCheck,
   DEPLOYMENTS,
   ensureRegistrationOwner,
   findConversionConflict,
   findCrdMismatch,
-  findOtherOwner,
+  findNameConflict,
   getPodTemplate,
   getServiceError,
+  isFirstInstallation,
+  type LiveConfigurations,
   type LiveCrd,
+  NOT_ENFORCED_YET,
+  REACHABILITY_ADVICE,
   type RegistrationSettings,
   readConfigurations,
   setUnregistered,
@@ -30,6 +35,8 @@ export interface RegisterOptions {
   /** How long to wait for the server's rollout. Undefined skips the wait. */
   readonly timeoutSeconds: number | undefined;
   readonly showProgress: ShowProgress;
+  /** Called if a first installation cannot check whether the API server can call the server. */
+  readonly onCheckSkipped?: (reason: string) => void;
   /** Interval between checks of the Deployment, in milliseconds. @default 1000 */
   readonly pollIntervalMs?: number;
 }
@@ -39,15 +46,14 @@ export interface RegisterOptions {
  *
  * @returns the registered configurations
  * @throws CommandError if the rollout fails, the namespace or the CA is missing, the Service does not lead to the
- *   server, or another installation uses the name
+ *   server, another installation uses the name, or the API server cannot call the server of a first installation
  */
 export async function register(
   connection: ClusterConnection,
   plan: RegistrationPlan,
-  { timeoutSeconds, showProgress, pollIntervalMs }: RegisterOptions,
+  { timeoutSeconds, showProgress, onCheckSkipped, pollIntervalMs }: RegisterOptions,
 ): Promise<WebhookConfiguration[]> {
   const { settings, port } = plan;
-  const { name, installation } = settings;
   if (timeoutSeconds !== undefined) {
     await waitForRollout(connection, settings, timeoutSeconds, showProgress, pollIntervalMs);
   }
@@ -56,25 +62,46 @@ export async function register(
   const serviceError = await getServiceError(connection, settings, { pod, port });
   if (serviceError !== undefined) throw createNotRegisteredError(serviceError);
   const caBundle = await readCaBundle(connection, plan);
-  const live = await readConfigurations(connection, name);
-  const otherOwner = findOtherOwner(live, installation);
-  if (otherOwner !== undefined) {
-    const message = `a webhook configuration "${name}" already exists and belongs to ${otherOwner}: choose another registration.name`;
-    throw new CommandError(message, exitCodes.rejected);
-  }
+  let live = await readOwnConfigurations(connection, settings);
   const owner = await ensureRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
     const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
     throw new CommandError(message, exitCodes.rejected);
   });
   const options = { ...settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
-  showProgress(`registering ${name}`);
+  showProgress(`registering ${settings.name}`);
   // Register the conversions first, because admission webhooks can depend on them.
   await writeConversions(connection, plan, caBundle);
   // Undo `gatewright unregister`, so that the server resumes registering its webhooks.
   await setUnregistered(connection, settings, false);
+  if (isFirstInstallation(desired, live)) {
+    showProgress("waiting until the API server can call the server");
+    const result = await checkFirstInstallation(connection, options, { live });
+    // The server may have registered the webhooks in the meantime.
+    live = await readOwnConfigurations(connection, settings);
+    if (result.state === "skipped") onCheckSkipped?.(result.reason);
+    if (result.state === "unreachable" && isFirstInstallation(desired, live)) {
+      const next =
+        plan.isSelfRegistering === true
+          ? "The server registers its webhooks as soon as a call succeeds"
+          : "Then run gatewright register again";
+      const message = `${NOT_ENFORCED_YET}: ${result.reason}\n${REACHABILITY_ADVICE}. ${next}`;
+      throw new CommandError(message, exitCodes.rejected);
+    }
+  }
   await writeConfigurations(connection, desired, live);
   return desired;
+}
+
+/** @throws CommandError if the configurations belong to another installation or another client */
+async function readOwnConfigurations(
+  connection: Pick<ClusterConnection, "get">,
+  settings: RegistrationSettings,
+): Promise<LiveConfigurations> {
+  const live = await readConfigurations(connection, settings.name);
+  const conflict = findNameConflict(live, settings);
+  if (conflict !== undefined) throw new CommandError(conflict, exitCodes.rejected);
+  return live;
 }
 
 /** Conflicts are retried, because the server may write the same conversions at the end of its rollout. */

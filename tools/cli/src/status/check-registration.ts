@@ -1,5 +1,11 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { findReachabilityError, isUnregistered, REACHABILITY_ADVICE } from "@gatewright/kubernetes/registration";
+import {
+  findReachabilityError,
+  isUnregistered,
+  NOT_ENFORCED_YET,
+  PENDING_ANNOTATION,
+  REACHABILITY_ADVICE,
+} from "@gatewright/kubernetes/registration";
 import { listConfigurations } from "./read-installation.ts";
 import { isFailure, type RegistrationState } from "./server-log.ts";
 import type { StatusRow } from "./status-row.ts";
@@ -21,7 +27,17 @@ export async function checkRegistration(
   const webhooks = configurations.flatMap((configuration) => configuration.webhooks);
   const namespace = deployment.metadata?.namespace ?? "";
   const registered = { name: first.metadata.name, namespace };
-  const reason = await findReachabilityError(connection, registered, webhooks);
+  const checking = findReachabilityError(connection, registered, webhooks);
+  if (configurations.every(({ metadata }) => metadata.annotations?.[PENDING_ANNOTATION] !== undefined)) {
+    // Even if this user may not run the check, the annotation shows that nothing is enforced.
+    const cause = await checking.catch(() => undefined);
+    return toErrorRow(
+      cause === undefined
+        ? "nothing is enforced yet, because only the reachability webhook is registered: run gatewright register"
+        : `${NOT_ENFORCED_YET}: ${cause}. ${REACHABILITY_ADVICE}`,
+    );
+  }
+  const reason = await checking;
   if (reason === undefined) {
     return { subject: SUBJECT, status: "ok", details: "the API server can call the registered webhooks" };
   }
@@ -35,7 +51,10 @@ export async function checkRegistration(
  * aren't registered yet.
  */
 export function addLoggedErrors(row: StatusRow | undefined, states: readonly RegistrationState[]): StatusRow[] {
-  const errors = new Set(states.filter(isFailure).map(formatState));
+  // Omit a failed first installation if `checkRegistration` has a more recent result for it.
+  const isSuperseded = ({ msg }: RegistrationState) =>
+    msg === NOT_ENFORCED_YET && (row?.status === "ok" || row?.details.startsWith(msg) === true);
+  const errors = new Set(states.filter((state) => isFailure(state) && !isSuperseded(state)).map(formatState));
   const errorRows = [...errors].map(toErrorRow);
   if (row !== undefined) return [row, ...errorRows];
   if (errorRows.length > 0) return errorRows;

@@ -5,6 +5,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import type { ControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
+import { denyProbes } from "../../test/deny-probes.ts";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
@@ -19,6 +20,7 @@ describe("obsolete objects, with a real API server", () => {
   before(async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
     cwd = await createFolder({});
+    await denyProbes(plane);
   });
 
   async function kubectl(command: string, input?: string) {
