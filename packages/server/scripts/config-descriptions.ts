@@ -105,7 +105,9 @@ const descriptions: Readonly<Record<string, string>> = {
   "deployment.nodeSelector": "Node selector for the server's Pods. Default: all nodes.",
   "deployment.tolerations": "Tolerations for the server's Pods. Default: none.",
   "deployment.podLabels": "Additional labels for the server's Pods and their Deployment. Default: none.",
-  "deployment.podAnnotations": "Additional annotations for the server's Pods. Default: none.",
+  "deployment.podAnnotations":
+    "Additional annotations for the server's Pods. They can override the two that exclude the webhook port from " +
+    "Istio's and Linkerd's proxies. Default: none.",
   "deployment.env":
     "Additional environment variables, as in a Pod spec, such as NODE_EXTRA_CA_CERTS. NODE_OPTIONS is not supported. " +
     "Default: none.",

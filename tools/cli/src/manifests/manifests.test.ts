@@ -44,6 +44,18 @@ describe("the output of gatewright manifests", () => {
     expect(JSON.stringify(others)).to.include("9443").and.not.include("8499");
   });
 
+  it("excludes the webhook port from the inbound proxies of meshes, unless podAnnotations says otherwise", async () => {
+    const linkerd = "config.linkerd.io/skip-inbound-ports";
+    const deployment = { image: "registry.example.com/a:1", podAnnotations: { [linkerd]: "9443,4444" } };
+    const webhooks = { "a.example.com": { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } };
+    const config = await folder.write("gatewright.yaml", JSON.stringify({ port: 9443, deployment, webhooks }));
+    const terminal = createTestTerminal();
+    expect(await runGatewright(["manifests", "-c", config], terminal), terminal.err()).to.equal(0);
+    expect(terminal.out())
+      .to.include('traffic.sidecar.istio.io/excludeInboundPorts: "9443"\n')
+      .and.include(`${linkerd}: 9443,4444\n`);
+  });
+
   it("says in its heading that a self-registering server registers its own webhooks", async () => {
     const stream = await generateManifests("self-managed");
     expect(stream).to.include("the server registers its webhooks when all replicas are ready");

@@ -10,18 +10,20 @@ export function createNotesTemplate({
   configText,
 }: Installation): string {
   const file = configText === undefined ? "gatewright.config.ts" : "gatewright.yaml";
+  const flags = `--config ${file} --namespace {{ .Release.Namespace }}`;
   const level = getPodSecurityLevel({ hostNetwork });
   const parts = [
     `To wait for the server:
 
     kubectl --namespace {{ .Release.Namespace }} rollout status deployment/${name}`,
     isSelfRegistering
-      ? `The server then registers its webhooks. To list them:
+      ? `Nothing is enforced until the server has registered its webhooks, which \`helm --wait\` doesn't wait for. It logs
+"registered the webhooks" at that point. To wait for it:
 
-    kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --selector app.kubernetes.io/managed-by=gatewright`
+    gatewright register ${flags}`
       : `Then register the webhooks, and unregister them before \`helm uninstall\`:
 
-    gatewright register --config ${file}
+    gatewright register ${flags}
     gatewright unregister --config ${file}`,
     ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the configured issuer."]),
     `Set the Pod Security level of the namespace to ${level}:

@@ -81,6 +81,15 @@ describe("the values of a Helm chart", () => {
     ]);
   });
 
+  it("overrides the ports that are excluded from a mesh, also with an empty list", async () => {
+    const key = "traffic.sidecar.istio.io/excludeInboundPorts";
+    const path = `/Deployment/spec/template/metadata/annotations/${key}`;
+    expect(await compare(bareInstallation, { podAnnotations: { [key]: "" } })).to.deep.equal({
+      added: [`${path}=""`],
+      removed: [`${path}="${bareInstallation.port}"`],
+    });
+  });
+
   it("adds environment variables, and replaces only those with the same name", async () => {
     const path = "/Deployment/spec/template/spec/containers/env";
     const env = [

@@ -14,12 +14,18 @@ const CLOSING_SECONDS = 10;
  * `hostNetwork`.
  */
 export function createDeployment(installation: Installation) {
-  const { replicas, hostNetwork } = installation;
+  const { replicas, hostNetwork, port } = installation;
   // With host ports, only one replica fits on a node, so an old replica may have to stop to make room. Kubernetes
   // rounds the percentage down, so the last replica is never stopped before its replacement is ready.
   const maxUnavailable = hostNetwork ? "50%" : 0;
   const labels = { ...installation.podLabels, ...objectLabels(installation) };
-  const annotations = { ...installation.podAnnotations, ...getRulesAnnotation(installation) };
+  const annotations = {
+    // API servers are outside of any mesh, so they can't call the webhooks through a sidecar that requires mTLS.
+    "traffic.sidecar.istio.io/excludeInboundPorts": String(port),
+    "config.linkerd.io/skip-inbound-ports": String(port),
+    ...installation.podAnnotations,
+    ...getRulesAnnotation(installation),
+  };
   return {
     apiVersion: "apps/v1",
     kind: "Deployment",
@@ -30,10 +36,7 @@ export function createDeployment(installation: Installation) {
       strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable } },
       selector: { matchLabels: selectorLabels(installation) },
       template: {
-        metadata: {
-          labels: { ...labels },
-          ...(Object.keys(annotations).length > 0 && { annotations }),
-        },
+        metadata: { labels: { ...labels }, annotations },
         spec: createPodSpec(installation),
       },
     },

@@ -37,6 +37,10 @@ describe("the PrometheusRule, tested with promtool", () => {
   // promtool's clock starts at 0.
   const expiresInDays = (days: number) => `${days * 86_400}x180`;
   const apiServer = 'namespace="default",job="apiserver",name="pods.example.com",type="admit"';
+  const unreachable = ({ current }: { current: number }) => ({
+    [`gatewright_registration_reachable{${replica}}`]: "0x180",
+    [`gatewright_registration_current{${replica}}`]: `${current}x180`,
+  });
   /**
    * For each alert, samples that make the alert fire, and samples that do not. There are two samples a minute for 90
    * minutes. 0.5 s is a bound of the histogram.
@@ -48,11 +52,8 @@ describe("the PrometheusRule, tested with promtool", () => {
       {},
       { [`gatewright_registration_current{${replica}}`]: "1x180" },
     ],
-    [
-      "Unreachable",
-      { [`gatewright_registration_reachable{${replica}}`]: "0x180" },
-      { [`gatewright_registration_reachable{${replica}}`]: "1x180" },
-    ],
+    ["NotEnforcedYet", unreachable({ current: 0 }), unreachable({ current: 1 })],
+    ["Unreachable", unreachable({ current: 1 }), unreachable({ current: 0 })],
     [
       "ConversionNotRegistered",
       { [`gatewright_registration_conversion_current{${replica},crd="w"}`]: "0x180" },

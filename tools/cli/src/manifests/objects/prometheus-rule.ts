@@ -50,8 +50,17 @@ function createRegistrationAlerts(queries: Queries): Alert[] {
         "admitted without review.",
     },
     {
+      alert: "GatewrightNotEnforcedYet",
+      expr: `${queries.reachable} == 0 and ${queries.registered} == 0`,
+      for: "3m",
+      severity: "critical",
+      summary:
+        "Nothing is enforced yet, because the API server cannot call the new installation. A firewall, a " +
+        "NetworkPolicy or a service mesh may be blocking its port.",
+    },
+    {
       alert: "GatewrightUnreachable",
-      expr: `${queries.reachable} == 0`,
+      expr: `${queries.reachable} == 0 unless ${queries.registered} == 0`,
       for: "3m",
       severity: "critical",
       summary:

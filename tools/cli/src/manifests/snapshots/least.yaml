@@ -185,6 +185,9 @@ spec:
         app.kubernetes.io/name: gatewright
         app.kubernetes.io/instance: gatewright
         app.kubernetes.io/managed-by: gatewright
+      annotations:
+        traffic.sidecar.istio.io/excludeInboundPorts: "8443"
+        config.linkerd.io/skip-inbound-ports: "8443"
     spec:
       serviceAccountName: gatewright
       automountServiceAccountToken: false
