@@ -47,3 +47,17 @@ load_images() { # <images of Docker...>
   docker save --output "$cache/images.tar" "$@"
   for node in 1 2; do containers $node images import "$cache/images.tar" >/dev/null; done
 }
+
+# Drops the packets from this machine to port 8443 of any Pod behind a Service. Kubelets probe a Pod's own address.
+block_webhooks() {
+  nft -f - <<N
+table ip gatewright-firewall {
+  chain output {
+    type filter hook output priority filter
+    ct original ip daddr $services tcp dport 8443 drop
+  }
+}
+N
+}
+
+unblock_webhooks() { nft delete table ip gatewright-firewall 2>/dev/null || true; }

@@ -22,6 +22,7 @@ grep -oE " ($state|$sockets)/\S+" /proc/mounts | sort -r | xargs --no-run-if-emp
 for netns in $(ls /run/netns | grep ^cni-); do
   [ -n "$(ip netns pids "$netns")" ] || ip netns delete "$netns" # no process left
 done
+unblock_webhooks
 ip netns delete node-2
 ip link delete gatewright0
 ip link delete cni0

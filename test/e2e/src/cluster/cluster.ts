@@ -16,6 +16,8 @@ export interface ClusterCommands {
   cutPower?: string;
   /** Restarts kube-apiserver with the flags in `APISERVER_FLAGS`. */
   restartApiServer?: string;
+  /** Drops the API server's packets to the webhook port, but not the kubelets' probes. `unblock` is idempotent. */
+  firewall?: { block: string; unblock: string };
   /** An address of this machine from which the nodes pull images without TLS. */
   registry?: string;
 }
@@ -46,6 +48,10 @@ export async function openCluster(): Promise<ClusterCommands> {
       loadImage: `source ${scriptsFolder}/common.sh && load_images`,
       cutPower: `${scriptsFolder}/down.sh && ${scriptsFolder}/up.sh`,
       restartApiServer: `source ${scriptsFolder}/common.sh && stop kube-apiserver && ${scriptsFolder}/up.sh`,
+      firewall: {
+        block: `source ${scriptsFolder}/common.sh && block_webhooks`,
+        unblock: `source ${scriptsFolder}/common.sh && unblock_webhooks`,
+      },
       // up.sh configures the nodes to pull from this address without TLS.
       registry: "172.30.0.1:5000",
     };

@@ -769,6 +769,55 @@ describe("Gatewright in a cluster", function () {
   }, ["unreviewed"]);
 
   step(
+    "enforces nothing and fails no write while a firewall blocks a first installation",
+    async function () {
+      const { firewall } = commands;
+      if (firewall === undefined) return this.skip();
+      const readConfigurations = (path: string) =>
+        run(`kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output jsonpath='${path}'`);
+      const readStatus = () => run("gatewright status").catch(String);
+      const untilStatus = (message: RegExp) =>
+        waitUntil(async () => message.test(await readStatus()), { what: String(message), timeoutMs: 180_000 });
+      const countInLogs = async (text: string) =>
+        (await run(`kubectl logs --namespace ${namespace} --selector ${serverLabel} --tail=-1`)).split(text).length - 1;
+      const untilLogged = (text: string) => waitUntil(() => countInLogs(text), { what: text, timeoutMs: 180_000 });
+      const stop = new AbortController();
+      const creating = createPods(cluster, "writes", stop.signal);
+      try {
+        await run("gatewright manifests | kubectl delete --ignore-not-found -f -");
+        await sh(firewall.block);
+        await applyManifests();
+        await untilLogged("nothing is enforced yet");
+        const notEnforced = /nothing is enforced yet, because .*failed calling webhook.*firewalls/s;
+        expect(await readStatus()).to.match(notEnforced);
+        await expectFailure("gatewright register", notEnforced);
+        expect(await readConfigurations("{..webhooks[*].name}")).to.equal("gatewright.reachable.gatewright.dev");
+
+        await sh(firewall.unblock);
+        const unblockedAt = performance.now();
+        const create = "kubectl run latest --namespace writes --image busybox:latest --dry-run=server";
+        await waitUntil(() => expectFailure(create, /denied the request/).then(() => true), { what: "enforcement" });
+        console.log(`      enforcing ${Math.round((performance.now() - unblockedAt) / 1_000)} s after the unblocking`);
+        await untilStatus(/^registration +ok/m);
+        stop.abort();
+        expect((await creating).failed, "failed writes").to.equal(0);
+
+        const registered = await readConfigurations("{.items[*].metadata.resourceVersion}");
+        await sh(firewall.block);
+        await untilLogged("the API server cannot call the webhooks, so requests fail");
+        await expectFailure(create, /failed calling webhook/);
+        await expectFailure("gatewright register", /the webhooks are registered, but the API server cannot call them/);
+        expect(await readConfigurations("{.items[*].metadata.resourceVersion}")).to.equal(registered);
+      } finally {
+        stop.abort();
+        await sh(firewall.unblock);
+      }
+      await untilHealthy();
+    },
+    ["failed", "unreviewed"],
+  );
+
+  step(
     "can be installed, upgraded and uninstalled with the Helm chart",
     async function () {
       const helm = await requireBinary(this, "helm");
