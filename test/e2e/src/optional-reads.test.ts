@@ -21,7 +21,11 @@ const MONITORS = "optional.example.com/v2/monitors";
 const USAGES = "aggregated.example.com/v1/usages";
 
 /** Reports a rollout, in which a server must also pass its self-test to become ready: the strictest case. */
-const rollout: Registration = { removed: () => new Set(), isRollingOut: async () => true, close: async () => {} };
+const rollout: Registration = {
+  registeredPaths: () => new Map(),
+  isRollingOut: async () => true,
+  close: async () => {},
+};
 
 describe("an optional resource that the API server cannot serve", () => {
   let cluster: Cluster;

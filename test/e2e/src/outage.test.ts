@@ -258,7 +258,7 @@ describe("an outage", () => {
       return start({
         cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("reader") }),
         registration: async () => ({
-          removed: () => new Set(),
+          registeredPaths: () => new Map(),
           isRollingOut: async () => isRollingOut,
           close: async () => {},
         }),

@@ -12,7 +12,7 @@ function createRegistration({ isRollingOut }: { isRollingOut: boolean }) {
   // As in a real registration, the methods need `this`.
   class Fake implements Registration {
     readonly #isRollingOut = isRollingOut;
-    removed = () => new Set<string>();
+    registeredPaths = () => new Map();
     async isRollingOut(): Promise<boolean> {
       return this.#isRollingOut;
     }

@@ -159,11 +159,14 @@ class ServerLifecycle {
       middleware: this.#options.middleware,
       maxRequestBytes: this.#options.maxRequestBytes,
       routes,
-      // These paths have no fixed route: the self-test's, and those of removed webhooks that are still registered.
+      // These paths have no fixed route: the self-test's, and those that another version has registered.
       findFallback: (path) => {
         const selfTestHandler = selfTest.findHandler(path);
         if (selfTestHandler !== undefined) return createAdmissionRoute(selfTestHandler);
-        return this.#registration?.removed().has(path) ? createAdmissionRoute(getRemovedHandler(path)) : undefined;
+        const registeredPaths = this.#registration?.registeredPaths();
+        if (!registeredPaths?.has(path)) return undefined;
+        const currentPath = registeredPaths.get(path);
+        return currentPath === undefined ? createAdmissionRoute(getRemovedHandler(path)) : routes.get(currentPath);
       },
       isDraining: this.#shutdown.isDraining,
       deadlocked: pipeline.deadlocked,

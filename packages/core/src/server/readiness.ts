@@ -47,7 +47,7 @@ export function createReadinessCheck(options: ReadinessOptions): () => Promise<s
 function listRegistrationIssues({ registersWebhooks, getRegistration }: ReadinessOptions): string[] {
   if (!registersWebhooks) return [];
   const registration = getRegistration();
-  // Stay unready until we know which removed webhooks are still registered, because we have to allow their requests.
+  // Stay unready until we know which paths are registered, because we have to handle those of the previous version.
   if (registration === undefined) return ["the webhook configurations have not been read yet"];
   return registration.unready?.() ?? [];
 }

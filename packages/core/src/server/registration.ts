@@ -38,10 +38,10 @@ export interface RegistrationContext {
 /** Manages the registration of the server's webhooks in the cluster while the server runs. @internal */
 export interface Registration {
   /**
-   * Returns paths of webhooks from an earlier configuration that the API server can still call. The server allows their
-   * requests, because no plugin reviews them.
+   * Maps each path that has been registered for this server to the current path of its webhook. The value is undefined
+   * if the server doesn't have that webhook, in which case it allows the requests.
    */
-  removed(): ReadonlySet<string>;
+  registeredPaths(): ReadonlyMap<string, string | undefined>;
   /** Returns why the API server should not call this server yet; empty if it can. */
   unready?(): string[];
   /**

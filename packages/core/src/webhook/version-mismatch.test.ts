@@ -53,7 +53,7 @@ describe("a request in an API version that the plugin doesn't select", () => {
   });
 
   it("is allowed and logged with automatic registration, which lags behind during a rollout", async () => {
-    const registration = async () => ({ removed: () => new Set<string>(), close: async () => {} });
+    const registration = async () => ({ registeredPaths: () => new Map(), close: async () => {} });
     expect(await send(widgetV1, {}, { registration })).to.include({ result: "allowed", isLogged: true });
   });
 

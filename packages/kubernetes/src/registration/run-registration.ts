@@ -9,7 +9,9 @@ import { checkExclusions } from "../configurations/check-exclusions.ts";
 import { findOutageWarnings } from "../configurations/check-not-enforced.ts";
 import {
   belongsToInstallation,
+  CONFIGURATION_KINDS,
   CONFIGURATIONS,
+  type ConfiguredWebhook,
   type LiveConfiguration,
 } from "../configurations/webhook-configurations.ts";
 import { getLeaseName } from "../names.ts";
@@ -67,8 +69,7 @@ class ReplicaRegistration implements Registration {
   readonly #configurationCaches: readonly Cache[];
   /** The Service and the ServiceAccount, whose deletion unregisters the webhooks. */
   readonly #dependencyCaches: Cache[] = [];
-  /** Paths that were registered for this server, but that this version doesn't serve. */
-  readonly #removedPaths = new Set<string>();
+  readonly #registeredPaths = new Map<string, string | undefined>();
   readonly #unwatchCertificate: () => void;
   readonly #errorFilter: RepeatFilter;
   readonly #waitingFilter = createRepeatFilter();
@@ -97,7 +98,7 @@ class ReplicaRegistration implements Registration {
     );
     for (const cache of this.#configurationCaches) {
       cache.subscribe((_, after) => {
-        if (after !== undefined) this.#addRemovedPaths(after);
+        if (after !== undefined) this.#addRegisteredPaths(after);
         wake();
       });
       cache.subscribe((_, after) => {
@@ -242,16 +243,16 @@ class ReplicaRegistration implements Registration {
     add("current", "1 if the webhook configurations are up to date; only the leader sets it", () => this.#isCurrent);
   }
 
-  #addRemovedPaths(live: LiveConfiguration): void {
+  #addRegisteredPaths(live: LiveConfiguration): void {
     const { settings, endpoints } = this.#task;
     if (!belongsToInstallation(live, settings.installation)) return;
-    for (const webhook of live.webhooks ?? []) {
-      if (!callsServer(webhook, settings.clientConfig)) continue;
-      const { service, url } = webhook.clientConfig ?? {};
-      const urlPath = url === undefined ? "/" : new URL(url).pathname;
-      const path = service?.path ?? urlPath;
-      // Paths are never deleted, because an API server may not know yet that a webhook is no longer registered.
-      if (!endpoints.some((endpoint) => endpoint.path === path)) this.#removedPaths.add(path);
+    const candidates = endpoints.filter(({ phase }) => CONFIGURATION_KINDS[phase] === live.kind);
+    const webhooks = (live.webhooks ?? []).filter((webhook) => callsServer(webhook, settings.clientConfig));
+    // Group by path, so that a webhook that another client has added can't turn off the review of ours.
+    for (const [path, callers] of Map.groupBy(webhooks, getCalledPath)) {
+      const endpoint = candidates.find(({ name }) => callers.some((caller) => caller.name === name));
+      // Paths are never deleted, because an API server may not know yet that a path is no longer registered.
+      this.#registeredPaths.set(path, endpoint?.path);
     }
   }
 
@@ -273,8 +274,8 @@ class ReplicaRegistration implements Registration {
     await Promise.all([...this.#configurationCaches, ...this.#conversions.caches].map((cache) => cache.synced));
   }
 
-  removed(): ReadonlySet<string> {
-    return this.#removedPaths;
+  registeredPaths(): ReadonlyMap<string, string | undefined> {
+    return this.#registeredPaths;
   }
 
   unready(): string[] {
@@ -326,4 +327,8 @@ class ReplicaRegistration implements Registration {
       log.debug({ err }, "cannot wait for another replica");
     });
   }
+}
+
+function getCalledPath({ clientConfig: { service, url } = {} }: Partial<ConfiguredWebhook>): string {
+  return service?.path ?? (url === undefined ? "/" : new URL(url).pathname);
 }
