@@ -1,4 +1,4 @@
-// Tests what README.md promises about plugin errors, patches and zero-downtime upgrades, against a real API server.
+// Tests what README.md promises about plugin errors, patches and restarts, against a real API server.
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";

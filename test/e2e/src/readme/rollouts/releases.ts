@@ -1,0 +1,136 @@
+// The configurations between which the tests roll out, and the objects that they send meanwhile.
+import { definePlugin, type ServerOptions, type WebhookOptions } from "@gatewright/core";
+import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import { onPodCreate, pod } from "../../pods.ts";
+
+/** Objects of one resource. Every release that gets them admits `valid`, and denies `forbidden`. */
+export interface Traffic {
+  readonly path: string;
+  readonly valid: object;
+  readonly forbidden: object;
+}
+
+export const pods: Traffic = {
+  path: "/api/v1/namespaces/default/pods",
+  valid: pod("").spec,
+  forbidden: { ...pod("").spec, hostNetwork: true },
+};
+
+const scaleTargetRef = { apiVersion: "apps/v1", kind: "Deployment", name: "web" };
+
+export const autoscalers: Traffic = {
+  path: "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers",
+  valid: { scaleTargetRef, maxReplicas: 10 },
+  forbidden: { scaleTargetRef, maxReplicas: 11 },
+};
+
+const noHostNetwork = definePlugin({
+  name: "no-host-network",
+  validate: {
+    on: onPodCreate,
+    handle({ object }, { deny }) {
+      if (object.spec?.hostNetwork) deny("hostNetwork is not allowed");
+    },
+  },
+})();
+
+const otherValidator = definePlugin({ name: "other-validator", validate: { on: onPodCreate, handle() {} } })();
+
+const otherMutator = definePlugin({
+  name: "other-mutator",
+  mutate: {
+    on: onPodCreate,
+    handle({ object }) {
+      object.metadata.labels = { ...object.metadata.labels, seen: "yes" };
+    },
+  },
+})();
+
+const maxReplicasV1 = definePlugin({
+  name: "max-replicas",
+  validate: {
+    on: { "autoscaling/v1/horizontalpodautoscalers": ["CREATE"] },
+    handle({ object }, { deny }) {
+      if ((object.spec?.maxReplicas ?? 0) > 10) deny("must be at most 10");
+    },
+  },
+})();
+
+const maxReplicasV2 = definePlugin({
+  name: "max-replicas",
+  validate: {
+    on: { "autoscaling/v2/horizontalpodautoscalers": ["CREATE"] },
+    handle({ object }, { deny }) {
+      if ((object.spec?.maxReplicas ?? 0) > 10) deny("must be at most 10");
+    },
+  },
+})();
+
+const strict = runAsNonRoot({ strict: true });
+const lenient = { plugins: [noHostNetwork] };
+const enforcing = { plugins: [noHostNetwork, strict] };
+const withPaths = (prefix: string) => ({
+  ...enforcing,
+  paths: { mutate: `/${prefix}-mutate`, validate: `/${prefix}-validate` },
+});
+const withValidatePaths = (a: string, b: string) => ({
+  a: { paths: { validate: a }, plugins: [noHostNetwork] },
+  b: { paths: { validate: b }, plugins: [otherValidator] },
+});
+
+/** The webhooks of each release, by the first label of their names. */
+const releases = {
+  lenient: { a: lenient },
+  "with other plugins": { a: { plugins: [noHostNetwork, otherMutator, otherValidator] } },
+  "with other webhooks": { a: lenient, b: { plugins: [otherMutator] }, c: { plugins: [otherValidator] } },
+  "with a strict webhook": { a: lenient, b: { plugins: [strict] } },
+  warning: { a: { plugins: [noHostNetwork, { plugin: strict, enforcement: "warn" }] } },
+  enforcing: { a: enforcing },
+  "another uid": { a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })] } },
+  "custom paths": { a: withPaths("custom") },
+  "other custom paths": { a: withPaths("other") },
+  "both names": { a: enforcing, b: enforcing },
+  renamed: { b: enforcing },
+  "plugin in a": { a: { plugins: [otherValidator, noHostNetwork] }, b: { plugins: [otherValidator] } },
+  "plugin in both": {
+    a: { plugins: [otherValidator, noHostNetwork] },
+    b: { plugins: [otherValidator, noHostNetwork] },
+  },
+  "plugin in b": { a: { plugins: [otherValidator] }, b: { plugins: [otherValidator, noHostNetwork] } },
+  "two paths": withValidatePaths("/one", "/two"),
+  "unused paths": withValidatePaths("/three", "/four"),
+  "swapped paths": withValidatePaths("/two", "/one"),
+  v1: { a: { plugins: [maxReplicasV1] } },
+  v2: { a: { plugins: [maxReplicasV2] } },
+  "both versions": { a: { plugins: [maxReplicasV1] }, b: { plugins: [maxReplicasV2] } },
+  "v2 in another webhook": { b: { plugins: [maxReplicasV2] } },
+} satisfies Record<string, Record<string, WebhookOptions>>;
+
+export type Release = keyof typeof releases;
+
+/** A webhook without any effect that every release lists first, so that a test can observe and delay requests. */
+export const MARKER = "marker.example.com";
+
+const markerHook = {
+  on: { ...onPodCreate, "autoscaling/v2/horizontalpodautoscalers": ["CREATE"] },
+  handle() {},
+} as const;
+const marker = definePlugin({ name: "marker", mutate: markerHook, validate: markerHook })();
+
+/**
+ * Returns the webhooks of a release.
+ *
+ * @param revision - `MARKER` skips objects with this `revision` label, which shows what the API server has loaded
+ */
+export function getWebhooks(release: Release, revision: string): ServerOptions["webhooks"] {
+  const timeoutSeconds = 30;
+  const webhooks = Object.entries<WebhookOptions>(releases[release]);
+  return {
+    [MARKER]: {
+      plugins: [marker],
+      objectSelector: { matchExpressions: [{ key: "revision", operator: "NotIn", values: [revision] }] },
+      timeoutSeconds,
+    },
+    ...Object.fromEntries(webhooks.map(([name, webhook]) => [`${name}.example.com`, { ...webhook, timeoutSeconds }])),
+  };
+}

@@ -1,0 +1,124 @@
+// Tests each row of the deployment guide's table of changes, with two replicas and a real API server.
+import { readFileSync } from "node:fs";
+import { type ControlPlane, startControlPlane } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { Installation } from "./installation.ts";
+import { autoscalers, pods, type Release, type Traffic } from "./releases.ts";
+
+const GUIDE = "docs/deploying.md";
+
+interface Change {
+  readonly from: Release;
+  readonly to: Release;
+  /** The releases after each of the two rollouts that the guide advises. */
+  readonly advised?: readonly [Release, Release];
+  readonly traffic?: Traffic;
+}
+
+/** Examples for each row, by its first cell. Each one is rolled out, and then rolled back. */
+const examples: Record<string, readonly Change[]> = {
+  "Restart the replicas, or deploy an image whose plugins behave the same": [{ from: "enforcing", to: "enforcing" }],
+  "Change a default that both versions accept, such as `runAsUser`": [{ from: "enforcing", to: "another uid" }],
+  "Add or remove a plugin or webhook that doesn't depend on a mutation": [
+    { from: "lenient", to: "with other plugins" },
+    { from: "lenient", to: "with other webhooks" },
+  ],
+  "Set, change or remove `paths`": [
+    { from: "enforcing", to: "custom paths" },
+    { from: "custom paths", to: "other custom paths" },
+  ],
+  "Add or remove a plugin that requires its own mutation": [{ from: "lenient", to: "enforcing" }],
+  "Add or remove a webhook with such a plugin": [{ from: "lenient", to: "with a strict webhook" }],
+  "Switch such a plugin between `warn` and `enforce`": [{ from: "enforcing", to: "warning" }],
+  "Rename a webhook": [{ from: "enforcing", to: "renamed", advised: ["both names", "renamed"] }],
+  "Move a plugin to another webhook": [
+    { from: "plugin in a", to: "plugin in b", advised: ["plugin in both", "plugin in b"] },
+  ],
+  "Change the API version that a plugin selects": [
+    { from: "v1", to: "v2", advised: ["both versions", "v2 in another webhook"], traffic: autoscalers },
+  ],
+  "Give one webhook's path to another": [
+    { from: "two paths", to: "swapped paths", advised: ["unused paths", "swapped paths"] },
+  ],
+  "Without automatic registration, change `paths`, a webhook's name or a plugin's API version": [
+    { from: "enforcing", to: "custom paths" },
+    { from: "enforcing", to: "renamed" },
+    { from: "v1", to: "v2", traffic: autoscalers },
+  ],
+};
+
+function readTable(): { change: string; effect: string }[] {
+  const [table = ""] = /^\| Change \| Effect \|.*?\n\n/ms.exec(readFileSync(GUIDE, "utf8")) ?? [];
+  const rows = table.trim().split("\n").slice(2);
+  return rows.map((row) => {
+    const [, change = "", effect = ""] = row.split("|").map((cell) => cell.trim());
+    return { change, effect };
+  });
+}
+
+describe(`as ${GUIDE} says, a rollout and its rollback`, () => {
+  let plane: ControlPlane;
+  let installation: Installation;
+
+  before(async () => {
+    // The Deployment controller would overwrite the status that the test sets.
+    plane = await startControlPlane({ controllerManager: false });
+    installation = new Installation(plane);
+    await installation.start();
+  });
+
+  after(async () => {
+    await installation?.close();
+    await plane?.stop();
+  });
+
+  /** The check for each value in the table's second column. */
+  const checks: Record<string, (change: Change & { traffic: Traffic }) => Promise<void>> = {
+    async Seamless({ from, to, traffic }) {
+      for (const release of [to, from]) {
+        const { problems } = await installation.rollOut(release, traffic);
+        expect(problems, release).to.deep.equal([]);
+      }
+    },
+    async "Can briefly deny valid requests"({ from, to, traffic }) {
+      for (const release of [to, from]) {
+        const { problems } = await installation.rollOut(release, traffic);
+        expect(problems, release).to.deep.equal(["denies a valid object"]);
+      }
+    },
+    async "Needs two rollouts"({ from, to, advised, traffic }) {
+      for (const release of [to, from]) {
+        const { problems } = await installation.rollOut(release, traffic);
+        expect(problems, release).to.include("admits a forbidden object");
+      }
+      const [first, second] = advised ?? expect.fail("the example needs the advised releases");
+      for (const release of [first, second, first, from]) {
+        const { problems } = await installation.rollOut(release, traffic);
+        expect(problems, release).to.deep.equal([]);
+      }
+    },
+    async "Needs `gatewright register`"({ from, to, traffic }) {
+      for (const release of [to, from]) {
+        const { problemsBeforeRegistration } = await installation.rollOut(release, traffic, { isManual: true });
+        expect(problemsBeforeRegistration, release).to.deep.equal(["fails a request"]);
+      }
+    },
+  };
+
+  const rows = readTable();
+
+  it("has an example for each row of the table", () => {
+    expect(rows.map(({ change }) => change)).to.deep.equal(Object.keys(examples));
+  });
+
+  for (const { change, effect } of rows) {
+    it(`${change}: ${effect.toLowerCase()}`, async () => {
+      const check = checks[effect] ?? expect.fail(`there is no check for "${effect}"`);
+      for (const example of examples[change] ?? expect.fail("this row has no example")) {
+        await installation.deploy(example.from);
+        await check({ traffic: pods, ...example });
+      }
+    });
+  }
+});
