@@ -13,6 +13,15 @@ function findMatches(pattern: string, ...paths: string[]): string[] {
   return execFileSync("git", args, { encoding: "utf8" }).trimEnd().split("\n");
 }
 
+describe("the Node.js that we develop on, and pin in generated projects", () => {
+  it("doesn't confuse keys with escape sequences (nodejs/node#63785)", () => {
+    const [first, second] = ["z\\", "z\n"].map((key) => JSON.stringify(JSON.stringify({ k: 1, [key]: 1 })));
+    const script = `JSON.parse(${first}); JSON.stringify(Object.keys(JSON.parse(${second})))`;
+    const keys = execFileSync("node_modules/node/bin/node", ["--print", script], { encoding: "utf8" });
+    expect(JSON.parse(keys)).to.deep.equal(["k", "z\n"]);
+  });
+});
+
 describe("the supported Node.js versions", () => {
   it("start at the oldest one in every package and template", () => {
     const ranges = findMatches('"node": "[>^].*"', "*package.json");
