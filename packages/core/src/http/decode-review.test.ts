@@ -45,6 +45,16 @@ describe("decodeReview(body): DecodedReview", () => {
     expect(decodeReview(next).request.name).to.equal("next");
   });
 
+  it("decodes a large integer next to the longest string of escapes that an API server sends", () => {
+    const count = 3 * 2 ** 20;
+    const body = reviewBodyWith({ object: { text: "TEXT", count: "COUNT" } })
+      .replace("TEXT", "\\u003c".repeat(count))
+      .replace('"COUNT"', "9007199254740993");
+    const { request, digits } = decode(body);
+    expect((request.object as { text?: string }).text?.length).to.equal(count);
+    expect([...digits.values()]).to.deep.equal(["9007199254740993"]);
+  });
+
   it("returns the exact digits of large integers", () => {
     const body = reviewBodyWith({ object: { count: "COUNT", text: "1234567890123456789" } });
     const { digits } = decode(body.replace('"COUNT"', "9007199254740993"));
@@ -229,6 +239,14 @@ describe("decodeReview(body) of a complex object", () => {
       expect(tooComplex?.onlyRemovesFinalizers).to.equal(expected);
     });
   }
+
+  it("compares long lists of finalizers without blocking the event loop", () => {
+    const finalizers = Array.from({ length: 150_000 }, (_, index) => `a/${index}`);
+    const body = withObjects(withFinalizers(finalizers.slice(1)), withFinalizers(finalizers), "UPDATE");
+    const before = process.cpuUsage();
+    expect(decode(body).tooComplex?.onlyRemovesFinalizers).to.equal(true);
+    expect(process.cpuUsage(before).user / 1_000).to.be.below(5_000);
+  });
 
   it("finds no removal of finalizers unless the request is an update with both objects", () => {
     for (const body of [

@@ -231,9 +231,10 @@ function isFinalizerRemoval(object: AdmissionObject | null, oldObject: Admission
     return { finalizers, rest: { ...stored, metadata } };
   };
   const [before, after] = [splitOffFinalizers(oldObject), splitOffFinalizers(object)];
+  const oldFinalizers = new Set(before.finalizers);
   return (
     isEqualData(after.rest, before.rest) &&
     after.finalizers.length < before.finalizers.length &&
-    after.finalizers.every((finalizer) => before.finalizers.includes(finalizer))
+    after.finalizers.every((finalizer) => oldFinalizers.has(finalizer))
   );
 }

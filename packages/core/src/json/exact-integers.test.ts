@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import fc from "fast-check";
 import { describe, it } from "mocha";
 import { parseJson, restoreDigits } from "./exact-integers.ts";
 import { createPatch } from "./json-patch.ts";
@@ -30,6 +31,16 @@ describe("parseJson(text): { value, digits }", () => {
   it("does not change strings", () => {
     const text = '{"a":"[9007199254740993, \\"","b":9007199254740992,"c":9007199254740993}';
     expect(roundTrip(text)).to.equal(text);
+  });
+
+  it("finds the end of a string, whatever escapes it has", () => {
+    const string = fc.string({ unit: fc.constantFrom('"', "\\", "\n", ",", "9007199254740993") });
+    fc.assert(
+      fc.property(fc.array(string), (strings) => {
+        const text = `[${strings.map((item) => `${JSON.stringify(item)},9007199254740993`).join()}]`;
+        expect(roundTrip(text)).to.equal(text);
+      }),
+    );
   });
 
   it("returns the same as JSON.parse for integers that overflow", () => {

@@ -13,10 +13,23 @@ export function isLargeInteger(value: unknown): value is number {
   return Number.isInteger(value) && !Number.isSafeInteger(value);
 }
 
-/** Matches the strings in a JSON text, and integers of 16 to 19 digits. Kubernetes stores no longer ones exactly. */
-// Only an unterminated string backtracks, and valid JSON has none. The unrolled form overflows V8's stack sooner.
-// oxlint-disable-next-line regexp/no-super-linear-backtracking
-const STRINGS_AND_INTEGERS = /"(?:[^"\\]+|\\.)*"|(?<![\d.])-?\d{16,19}(?![\d.eE])/g;
+/** Matches the start of a string, and integers of 16 to 19 digits. Kubernetes stores no longer ones exactly. */
+const QUOTE_OR_INTEGER = /"|(?<![\d.])-?\d{16,19}(?![\d.eE])/;
+
+/** Yields the long integers of a valid JSON text, except for those inside of strings. */
+function* findIntegers(text: string): Generator<{ integer: string; index: number }> {
+  const pattern = new RegExp(QUOTE_OR_INTEGER, "g");
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    if (match[0] !== '"') {
+      yield { integer: match[0], index: match.index };
+      continue;
+    }
+    // Skip the string in a loop, because a regular expression overflows V8's stack on millions of escapes.
+    let end = pattern.lastIndex;
+    while (end < text.length && text[end] !== '"') end += text[end] === "\\" ? 2 : 1;
+    pattern.lastIndex = end + 1;
+  }
+}
 
 /**
  * Parses JSON like `JSON.parse`, and also returns the exact digits of large integers, which JavaScript rounds. This
@@ -24,11 +37,7 @@ const STRINGS_AND_INTEGERS = /"(?:[^"\\]+|\\.)*"|(?<![\d.])-?\d{16,19}(?![\d.eE]
  */
 export function parseJson(text: string): { value: unknown; digits: IntegerDigits } {
   const integers = new Set<string>();
-  // Use `replace` only to iterate, because an array of all matches could take hundreds of megabytes.
-  text.replace(STRINGS_AND_INTEGERS, (token) => {
-    if (!token.startsWith('"')) integers.add(token);
-    return "";
-  });
+  for (const { integer } of findIntegers(text)) integers.add(integer);
   const doublesByInteger = new Map<string, number>();
   let lastDouble = -Infinity;
   // Map distinct integers to distinct doubles in the same order, so that plugins can compare and sort them.
@@ -38,7 +47,13 @@ export function parseJson(text: string): { value: unknown; digits: IntegerDigits
     lastDouble = number > lastDouble ? number : lastDouble + Math.abs(lastDouble) * Number.EPSILON;
     doublesByInteger.set(String(integer), lastDouble);
   }
-  const roundedText = text.replace(STRINGS_AND_INTEGERS, (token) => String(doublesByInteger.get(token) ?? token));
+  let roundedText = "";
+  let copiedUpTo = 0;
+  for (const { integer, index } of findIntegers(text)) {
+    roundedText += `${text.slice(copiedUpTo, index)}${doublesByInteger.get(integer) ?? integer}`;
+    copiedUpTo = index + integer.length;
+  }
+  roundedText += text.slice(copiedUpTo);
   const digits = new Map([...doublesByInteger].map(([integer, number]) => [number, integer]));
   return { value: JSON.parse(roundedText), digits };
 }
