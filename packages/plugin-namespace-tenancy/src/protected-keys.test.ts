@@ -1,5 +1,5 @@
-import { definePlugin } from "@gatewright/core";
-import { admit, creates, PluginTester, updates } from "@gatewright/testing";
+import { createWebhooks, definePlugin } from "@gatewright/core";
+import { admit, createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { belongsTo, namespace } from "../test/objects.ts";
@@ -37,6 +37,22 @@ describe("namespace-tenancy with a mutator that adds Pod Security labels", () =>
       expect((await create({ [ENFORCE]: "privileged" })).status?.message).to.match(message);
     });
   }
+});
+
+describe("namespace-tenancy with more protected keys than a function call can have arguments", () => {
+  it("denies a new namespace instead of failing", async () => {
+    const labels = Object.fromEntries(
+      Array.from({ length: 130_000 }, (_, index) => [`openshift.io/${index.toString(36)}`, ""]),
+    );
+    const webhooks = await createWebhooks({
+      webhooks: { "tenancy.example.com": { plugins: [namespaceTenancy()] } },
+      cluster: () => createFakeCluster(),
+      log: "silent",
+    });
+    const request = { ...creates(owned()), object: owned(labels) };
+    const { kind, errors } = await webhooks.review("/validate/tenancy.example.com", request).finally(webhooks.close);
+    expect(kind, String(errors[0]?.cause)).to.equal("deny");
+  });
 });
 
 PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {

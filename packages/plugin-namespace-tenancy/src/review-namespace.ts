@@ -96,12 +96,15 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
       "its name is reserved for administrators";
     return [{ message }];
   }
-  const problems = [...annotationProblems];
   const isProvisioner = isListed(user, config.provisioners);
   const allowedFields = findAllowedFields(null, object, context);
   // OpenShift's provisioner sets the requester, although its prefix is protected.
   if (isProvisioner) allowedFields.push(toAnnotationPath(REQUESTER));
-  if (!isController(user, config)) problems.push(...checkProtectedFields(user, name, protectedFields, allowedFields));
+  const keyProblems = isController(user, config)
+    ? []
+    : checkProtectedFields(user, name, protectedFields, allowedFields);
+  // Don't spread these into `push`, because a request can have enough protected keys to overflow the stack.
+  const problems = [...annotationProblems, ...keyProblems];
   const otherOwners = owners.filter((owner) => !isListed(user, [owner]));
   if (otherOwners.length > 0 && !isProvisioner) {
     const ownerList = formatNames(otherOwners);
