@@ -72,7 +72,9 @@ export function createContext(
   };
   const assertActive = (method: string): void => {
     if (!hasEnded) return;
-    const { aborted: hasTimedOut } = controller.signal;
+    // After any other failure, the reason already says that the context has ended.
+    const { aborted, reason } = controller.signal;
+    const hasTimedOut = aborted && (reason as GatewrightError).code !== "GW_CONTEXT_ENDED";
     observer.callAfterEnd?.(plugin, method, request, hasTimedOut);
     throw createEndedError(plugin, method, hasTimedOut);
   };

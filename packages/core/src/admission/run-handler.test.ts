@@ -1,8 +1,12 @@
+import { once } from "node:events";
+import { createServer, get, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordingObserver, type Handler, loadPlugins, plugin, podRequest } from "../../test/reviews.ts";
 import { createLatch, until } from "../../test/servers.ts";
 import { GatewrightError } from "../errors.ts";
+import type { ReviewContext } from "../plugin/define-plugin.ts";
 import type { PluginError } from "./plugin-error.ts";
 import { toPluginError } from "./plugin-error.ts";
 import { runHandler } from "./run-handler.ts";
@@ -42,6 +46,40 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     };
     expect(await countTimers()).to.equal(await countTimers());
   });
+
+  it("closes the connection of a hanging call when another call in Promise.all fails", async () => {
+    const responses: ServerResponse[] = [];
+    await using backend = createServer((_request, response) => {
+      if (responses.push(response) === 2) response.destroy();
+    });
+    await once(backend.listen(0, "127.0.0.1"), "listening");
+    const url = `http://127.0.0.1:${(backend.address() as AddressInfo).port}`;
+    const call = (signal: AbortSignal) => once(get(url, { signal, agent: false }), "response");
+    const pluginError = await getPluginError(async (_request, { signal }) => {
+      await Promise.all([call(signal), call(signal)]);
+    });
+    expect(pluginError?.cause).to.have.property("code", "ECONNRESET");
+    try {
+      await once(responses[0] as ServerResponse, "close", { signal: AbortSignal.timeout(10_000) });
+    } finally {
+      backend.closeAllConnections();
+    }
+  });
+
+  const endings: Record<string, [handle: Handler, isAborted: boolean]> = {
+    throws: [() => expect.fail("a bug"), true],
+    "returns false": [() => false, true],
+    "allows the request": [() => {}, false],
+    "denies the request": [(_request, { deny }) => deny("no"), false],
+  };
+  for (const [ending, [handle, isAborted]] of Object.entries(endings)) {
+    it(`${isAborted ? "aborts" : "doesn't abort"} the signal if the handler ${ending}`, async () => {
+      let saved: ReviewContext | undefined;
+      await getPluginError((request, context) => handle(request, (saved = context)));
+      expect(saved?.signal.aborted).to.equal(isAborted);
+      expect(() => saved?.warn("late")).to.throw("after its review had finished");
+    });
+  }
 
   it("reports an error if the handler returns a value, and suggests deny()", async () => {
     for (const value of [false, { allowed: false }]) {

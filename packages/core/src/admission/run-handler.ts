@@ -1,5 +1,6 @@
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import type { WatchedCall } from "../watchdog-types.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { createContext } from "./handler-context.ts";
@@ -37,29 +38,33 @@ export async function runHandler(
         : aroundHandler({ plugin: plugin.name, phase, request, context }, (wrapped) => hook.handle(request, wrapped)),
     );
 
+  const sender = { user: request.userInfo.username, namespace: request.namespace };
+  let watched: WatchedCall | undefined;
+  let timeoutError: Error | undefined;
   let error: PluginError | undefined;
   try {
-    const sender = { user: request.userInfo.username, namespace: request.namespace };
-    const watched = scheduler?.watch(plugin, sender);
-    const call = { uid: request.uid, sender, watched };
+    watched = scheduler?.watch(plugin, sender);
     let returned: unknown;
     try {
-      returned = plugin.run(handle, call);
+      returned = plugin.run(handle, { uid: request.uid, sender, watched });
     } finally {
       scheduler?.track(watched, returned);
     }
     if (returned instanceof Promise) returned = await raceDeadline(returned, timeoutAt);
     if (returned === TIMED_OUT) {
-      const timeoutError = createTimeoutError(plugin, timeoutMs);
+      timeoutError = createTimeoutError(plugin, timeoutMs);
       watched?.timedOut();
-      // The listeners of the handler's signal are plugin code, too.
-      plugin.run(() => end(timeoutError), call);
       throw timeoutError;
     }
     assertNoResult(returned, request, phase);
     throwIfMisused();
   } catch (cause) {
     error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
+    // Cancel the calls that are still running, such as the other ones in a `Promise.all`.
+    const reason =
+      timeoutError ?? new GatewrightError("GW_CONTEXT_ENDED", `the handler of plugin "${plugin.name}" has failed`);
+    // The listeners of the handler's signal are plugin code, too.
+    plugin.run(() => end(reason), { uid: request.uid, sender, watched });
   }
   end();
   observer.handlerEnded?.(plugin, performance.now() - startedAt, request);

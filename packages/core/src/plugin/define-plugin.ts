@@ -66,11 +66,14 @@ export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<
   ) => Promise<boolean>;
   /** The plugin's logger. Every line includes the request's uid and the plugin's name. */
   readonly log: Logger;
-  /** Aborts at this plugin's deadline, which is never later than the API server's timeout. */
+  /**
+   * Aborts when the handler fails, or when it's still running at this plugin's deadline, which is never later than the
+   * API server's timeout.
+   */
   readonly signal: AbortSignal;
   /**
-   * The time at which `signal` aborts, in milliseconds since the epoch. Use it for calls that take a deadline instead
-   * of a signal.
+   * The time at which the handler times out, in milliseconds since the epoch. Use it for calls that take a deadline
+   * instead of a signal.
    */
   readonly deadline: number;
   // `deny` and `warn` return `void | undefined` so that a handler can stop with `return deny(…)`. With plain `void`,

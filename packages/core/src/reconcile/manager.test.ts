@@ -36,6 +36,20 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
     await close();
   });
 
+  it("aborts the signal of a call that fails, and no other", async () => {
+    const signals = new Map<string, AbortSignal>();
+    const { close } = await startReconciler({
+      handle({ name }, { signal }) {
+        signals.set(name, signal);
+        if (name === "shop") throw new Error("one of two calls failed");
+      },
+    });
+    const aborted = [...signals].filter(([, signal]) => signal.aborted).map(([name]) => name);
+    await close();
+    expect(aborted).to.deep.equal(["shop"]);
+    expect(signals.get("default")?.aborted).to.equal(true);
+  });
+
   it("passes the frozen object of the cache and the context to the handler", async () => {
     const observed: unknown[] = [];
     const { connection, close } = await startReconciler({

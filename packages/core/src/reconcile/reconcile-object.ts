@@ -37,6 +37,8 @@ export async function reconcileObject(
   const skipsWrites = plugin.enforcement !== "enforce" && plugin.reconcile.alwaysApply !== true;
   const logWrite = (verb: string, resource: string, target: ObjectName) =>
     log.info({ verb, resource, namespace: target.namespace, name: target.name }, "would write, not enforced");
+  const failure = new AbortController();
+  const signal = AbortSignal.any([term.signal, failure.signal]);
   // Unlike a review, a reconcile is never a dry run, and it may always write what the plugin declares in `writes`.
   const cluster = plugin.openCluster({
     ...(skipsWrites && { logWrite }),
@@ -54,10 +56,10 @@ export async function reconcileObject(
       misuse ??= error;
       return error;
     },
-    signal: term.signal,
+    signal,
   });
 
-  const context = { config, state, cluster, log, signal: term.signal };
+  const context = { config, state, cluster, log, signal };
   const cached = caches.map((cache) => cache.get(name, namespace)).find(Boolean);
   const object = getKept(cached) as object | undefined;
   const handle = (watched?: WatchedCall) =>
@@ -68,6 +70,11 @@ export async function reconcileObject(
       : watchdog.isolate((onTerminated) => handle(watchdog.watch({ object: objectName }, onTerminated))));
     if (misuse !== undefined) throw misuse;
     return getRequeueSeconds(result);
+  } catch (error) {
+    // Cancel the calls that are still running, or each retry would add more. The signal's listeners are plugin code.
+    const reason = new GatewrightError("GW_CONTEXT_ENDED", `reconcile.handle of plugin "${plugin.name}" has failed`);
+    plugin.run(() => failure.abort(reason));
+    throw error;
   } finally {
     hasEnded = true;
   }
