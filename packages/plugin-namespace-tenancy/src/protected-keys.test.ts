@@ -50,7 +50,8 @@ describe("namespace-tenancy with more protected keys than a function call can ha
       log: "silent",
     });
     const request = { ...creates(owned()), object: owned(labels) };
-    const { kind, errors } = await webhooks.review("/validate/tenancy.example.com", request).finally(webhooks.close);
+    const { kind, errors } = await webhooks.review("/validate/tenancy.example.com", request);
+    await webhooks.close();
     expect(kind, String(errors[0]?.cause)).to.equal("deny");
   });
 });
