@@ -179,6 +179,25 @@ describe("recordReviews(options, record)", () => {
     });
   });
 
+  it("records only the message of a logged error, even if it has toJSON", async () => {
+    // Like the errors of axios, which have the whole request.
+    const config = { headers: { Cookie: "session=1234" } };
+    const error = Object.assign(new Error("status code 403"), { config, toJSON: () => ({ config }) });
+    const logs = definePlugin({
+      name: "logs",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle(_request, { log }) {
+          log.error({ err: error }, "in a field");
+          log.error(error, "as the first argument");
+        },
+      },
+    });
+    const [review] = await record(creates("Pod", "pods", {}), logs());
+    const fields = { err: "Error: status code 403" };
+    expect(review?.plugins[0]?.log.map((line) => line.fields)).to.deep.equal([fields, fields]);
+  });
+
   it("records a review whose plugin logged a circular object", async () => {
     const loop: { self?: object } = {};
     loop.self = loop;

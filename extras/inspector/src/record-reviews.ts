@@ -130,7 +130,8 @@ function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: obj
   const createMethod =
     (level: RecordedLine["level"]): Logger["info"] =>
     (first: object | string, message?: string) => {
-      const fields = typeof first === "string" ? bindings : { ...bindings, ...first };
+      const fields =
+        typeof first === "string" ? bindings : { ...bindings, ...(first instanceof Error ? { err: first } : first) };
       const text = typeof first === "string" ? first : `${message}`;
       lines.push({ level, message: text, fields: copyFields(fields) });
       (log[level] as (...line: unknown[]) => void)(...(message === undefined ? [first] : [first, message]));
@@ -150,8 +151,12 @@ function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: obj
  * can't be serialized, such as circular ones, are returned as they are.
  */
 function copyFields(fields: object): object {
+  // Look at the original, because `value` is the result of `toJSON`, where axios includes the whole request.
+  function toText(this: Record<string, unknown>, key: string, value: unknown): unknown {
+    const original = this[key];
+    return original instanceof Error ? String(original) : value;
+  }
   try {
-    const toText = (_: string, value: unknown) => (value instanceof Error ? String(value) : value);
     return JSON.parse(JSON.stringify(fields, toText)) as object;
   } catch {
     return fields;

@@ -80,6 +80,13 @@ describe("createLogger(level): Logger", () => {
       .that.matches(/^Error: broken\n {4}at /);
   });
 
+  it("logs an error that is its own cause", async () => {
+    const code =
+      'const err = new AggregateError([], "loop"); err.errors.push(err.cause = err); log.error({ err }, "");';
+    const [line] = await captureLog("info", code);
+    expect(line).to.have.nested.property("err.message", "loop");
+  });
+
   it("logs the name, the message and the stack of a DOMException, without its constants", async () => {
     const [firstLine, all] = await captureLog(
       "info",

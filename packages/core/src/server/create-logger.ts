@@ -1,6 +1,8 @@
 import { styleText } from "node:util";
 import pino from "pino";
+import { isRecord } from "../json/values.ts";
 import { type Logger, type LogLevel, silentLogger } from "../logger.ts";
+import { formatCause } from "../runtime/format-cause.ts";
 
 /** The labels of pino's numeric levels, padded to the same width. */
 const LEVEL_NAMES: Readonly<Record<number, string>> = {
@@ -12,31 +14,92 @@ const LEVEL_NAMES: Readonly<Record<number, string>> = {
 
 const CONTROL_CHARACTERS_EXCEPT_NEWLINE = /[^\P{Cc}\n]/gu;
 
+/** Limits on the errors inside of a logged error, which can refer to each other. */
+const MAX_CAUSE_DEPTH = 4;
+const MAX_AGGREGATED_ERRORS = 5;
+
+/** The properties in which Node.js, axios, got and undici explain a failure. */
+interface HttpClientError extends Error {
+  readonly code?: unknown;
+  readonly status?: unknown;
+  readonly statusCode?: unknown;
+  readonly response?: { readonly status?: unknown; readonly statusCode?: unknown };
+  readonly errors?: unknown;
+}
+
 /**
  * Creates a pino logger that writes JSON lines to standard output. If the output is a terminal, the lines are readable
- * text instead.
+ * text instead. An error is logged with its message, stack, code, status and causes, and no other property.
  * @internal
  */
 export function createLogger(level: LogLevel = "info"): Logger {
   if (level === "silent") return silentLogger;
-  const serializers = {
-    err: (error: unknown) =>
-      // Pass anything else through, because plugins can log any value as `err`.
-      error instanceof Error ? removeDomConstants(pino.stdSerializers.err(error)) : error,
+  const options: pino.LoggerOptions = {
+    level,
+    base: null,
+    timestamp: pino.stdTimeFunctions.isoTime,
+    // pino's serializer logs all properties of an error, and only applies to the key `err`.
+    serializers: { err: (value: unknown) => value },
+    hooks: {
+      logMethod([first, ...rest]: unknown[], method) {
+        const values = rest.map((value) => (value instanceof Error ? formatCause(value) : value));
+        Reflect.apply(method, this, [serializeFields(first instanceof Error ? { err: first } : first), ...values]);
+      },
+    },
   };
-  const options = { level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers };
-  // Write asynchronously, so that a log collector that stops reading doesn't block reviews.
-  if (!process.stdout.isTTY) return pino(options, pino.destination({ dest: 1, sync: false }));
-  return pino(options, { write: (line) => void process.stdout.write(formatLine(line)) });
+  const log = process.stdout.isTTY
+    ? pino(options, { write: (line) => void process.stdout.write(formatLine(line)) })
+    : // Write asynchronously, so that a log collector that stops reading doesn't block reviews.
+      pino(options, pino.destination({ dest: 1, sync: false }));
+  const { child } = log;
+  // pino has no hook for the fields of a child logger. Its children inherit this method.
+  return Object.assign<Logger, Pick<Logger, "child">>(log, {
+    child(fields) {
+      return Reflect.apply(child, this, [serializeFields(fields)]) as Logger;
+    },
+  });
 }
 
-/** Removes the 25 constants that pino logs for a DOMException, such as a timeout of `fetch`. */
-function removeDomConstants<T extends Record<string, unknown> & { aggregateErrors?: T[] }>(error: T): T {
-  if ("ABORT_ERR" in error) {
-    for (const key of ["code", ...Object.keys(DOMException)]) delete error[key];
+/** Serializes the fields that hold an error or an array with errors. Copies `fields` only if it has such a field. */
+function serializeFields(fields: unknown): unknown {
+  if (!isRecord(fields)) return fields;
+  let result = fields;
+  for (const key of Object.keys(fields)) {
+    const value = fields[key];
+    if (value instanceof Error) result = { ...result, [key]: serializeError(value) };
+    else if (Array.isArray(value) && value.some((item) => item instanceof Error))
+      result = { ...result, [key]: value.map(serializeError) };
   }
-  error.aggregateErrors?.forEach(removeDomConstants);
-  return error;
+  return result;
+}
+
+/** Returns the log fields of an error, with the stacks of its causes in `stack`. Returns any other value as it is. */
+function serializeError(value: unknown): unknown {
+  return value instanceof Error ? { ...summarizeError(value, 0), stack: formatCause(value) } : value;
+}
+
+/** Picks only what explains an error, because HTTP clients such as axios attach the request with its credentials. */
+function summarizeError(error: Error, depth: number): object {
+  const { name, message, cause, errors, code, status, statusCode, response } = error as HttpClientError;
+  const type = error.constructor.name;
+  const summarize = (inner: unknown) =>
+    inner instanceof Error && depth < MAX_CAUSE_DEPTH ? summarizeError(inner, depth + 1) : undefined;
+  return {
+    type,
+    name: name === type ? undefined : name,
+    message: formatCause(message),
+    // The code of a DOMException, such as a timeout of `fetch`, is only a legacy number for its name.
+    code: error instanceof DOMException ? undefined : [code].find(isStringOrNumber),
+    status: [status, statusCode, response?.status, response?.statusCode].find(isStringOrNumber),
+    cause: summarize(cause),
+    aggregateErrors: Array.isArray(errors)
+      ? errors.slice(0, MAX_AGGREGATED_ERRORS).flatMap((inner) => summarize(inner) ?? [])
+      : undefined,
+  };
+}
+
+function isStringOrNumber(value: unknown): boolean {
+  return typeof value === "string" || typeof value === "number";
 }
 
 /** Converts a JSON log line to readable text: time, level, message, fields, and the stack trace of an error. */

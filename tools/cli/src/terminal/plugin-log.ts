@@ -54,12 +54,19 @@ function createLogger(
 
 /** Parses pino-style arguments: optional fields or an error, followed by a format string and its values. */
 function parseArguments(args: readonly unknown[]): { fields: object; message: string } {
-  const [first, ...messageArgs] = args;
-  if (typeof first === "string") return { fields: {}, message: format(...args) };
+  const [first, ...rest] = args;
+  const messageArgs = rest.map(describeErrors);
+  if (typeof first === "string") return { fields: {}, message: format(first, ...messageArgs) };
   return { fields: first instanceof Error ? { err: first } : (first as object), message: format(...messageArgs) };
 }
 
 function formatField([key, value]: [string, unknown]): string {
   if (value instanceof Error) return describeError(value);
-  return `${key}=${typeof value === "string" ? value : inspect(value, { breakLength: Infinity })}`;
+  return `${key}=${typeof value === "string" ? value : inspect(describeErrors(value), { breakLength: Infinity })}`;
+}
+
+/** Replaces an error, or those in an array, by text. Their other properties can hold a request with its credentials. */
+function describeErrors(value: unknown): unknown {
+  const toText = (item: unknown) => (item instanceof Error ? describeError(item) : item);
+  return Array.isArray(value) ? value.map(toText) : toText(value);
 }
