@@ -10,6 +10,7 @@ export interface ReviewScope {
   readonly deadline: number;
   readonly observer: HandlerObserver;
   readonly scheduler?: HandlerScheduler | undefined;
+  readonly isSample?: boolean | undefined;
 }
 
 /**

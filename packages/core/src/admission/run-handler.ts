@@ -1,5 +1,6 @@
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { matchesAnyRule } from "../k8s/rule.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
@@ -19,7 +20,7 @@ export async function runHandler(
   plugin: LoadedPlugin,
   phase: Phase,
   request: AdmissionRequest,
-  { deadline, observer, scheduler }: ReviewScope,
+  { deadline, observer, scheduler, isSample }: ReviewScope,
 ): Promise<PluginResult> {
   const turn = scheduler?.waitForTurn();
   if (turn !== undefined) await turn;
@@ -40,10 +41,13 @@ export async function runHandler(
 
   const sender = { user: request.userInfo.username, namespace: request.namespace };
   let watched: WatchedCall | undefined;
+  let endCall: ((hasSucceeded: boolean) => void) | undefined;
   let timeoutError: Error | undefined;
   let error: PluginError | undefined;
   try {
     watched = scheduler?.watch(plugin, sender);
+    // A single sample says nothing about the plugin's health, because plugins may ignore or reject it.
+    if (!isSample) endCall = plugin.health?.startCall(phase);
     let returned: unknown;
     try {
       returned = plugin.run(handle, { uid: request.uid, sender, watched });
@@ -67,9 +71,16 @@ export async function runHandler(
     plugin.run(() => end(reason), { uid: request.uid, sender, watched });
   }
   end();
+  if (endCall !== undefined && callsPlugin(hook, request)) endCall(error === undefined);
   observer.handlerEnded?.(plugin, performance.now() - startedAt, request);
   const { denials, warnings, annotations } = findings;
   return { plugin, denials, warnings, annotations, changes: [], error };
+}
+
+/** Returns whether a hook runs any of the plugin's code, which it doesn't for an exempt user or a version mismatch. */
+function callsPlugin({ exemptions }: LoadedHook, request: AdmissionRequest): boolean {
+  const { username = "" } = request.userInfo;
+  return exemptions.some(({ rules, usernames }) => !usernames.includes(username) && matchesAnyRule(rules, request));
 }
 
 /** Converts a thenable, such as a database query, to a native promise, so that its `then` is called only once. */

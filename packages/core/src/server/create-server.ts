@@ -151,7 +151,7 @@ class ServerLifecycle {
 
   #createHandler(certificate: ServedCertificate): HttpHandler {
     const { log, metrics, pipeline, routes, sanityCheck, unready } = this.#webhooks;
-    const selfTest = new SelfTest(pipeline.reviewers, log);
+    const selfTest = new SelfTest(pipeline, log);
     const getRemovedHandler = createRemovedWebhookHandlers(metrics, log);
     return createHttpHandler({
       log,
@@ -169,7 +169,7 @@ class ServerLifecycle {
         return currentPath === undefined ? createAdmissionRoute(getRemovedHandler(path)) : routes.get(currentPath);
       },
       isDraining: this.#shutdown.isDraining,
-      deadlocked: pipeline.deadlocked,
+      notLive: pipeline.listBroken,
       sanityCheck,
       authorize: this.#createAuthorizer(selfTest),
       notReady: createReadinessCheck({

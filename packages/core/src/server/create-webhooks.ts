@@ -88,7 +88,7 @@ async function startEmbeddedWebhooks(options: ServerOptions, startOptions: Start
     metrics,
     maxRequestBytes: options.maxRequestBytes,
     notReady: unready,
-    deadlocked: pipeline.deadlocked,
+    notLive: pipeline.listBroken,
     sanityCheck,
     isDraining: () => isClosed,
     authorize() {
