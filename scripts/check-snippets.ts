@@ -24,6 +24,7 @@ const LIBRARIES = {
   "@types/express": "packages/core",
   "@types/koa": "packages/core",
   "lru-cache": "test/e2e",
+  redis: "test/e2e",
   "@kubernetes/client-node": "test/e2e",
 };
 
