@@ -3,7 +3,8 @@ import type { RegisterWebhooksOptions } from "./registration-settings.ts";
 
 /**
  * Registers the server's webhooks once all replicas are ready, reverts drift, and unregisters them on uninstall. Only
- * the leader, which holds the Lease `<name>-registration`, does the registration.
+ * the leader, which holds the Lease `<name>-registration`, does the registration. A first installation waits until
+ * the API server has called the server.
  *
  * The server needs the RBAC rules of `registrationPolicyRules`.
  *
