@@ -46,8 +46,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
     });
     const aborted = [...signals].filter(([, signal]) => signal.aborted).map(([name]) => name);
     await close();
-    expect(aborted).to.deep.equal(["shop"]);
-    expect(signals.get("default")?.aborted).to.equal(true);
+    expect([signals.has("default"), aborted]).to.deep.equal([true, ["shop"]]);
   });
 
   it("passes the frozen object of the cache and the context to the handler", async () => {

@@ -37,8 +37,13 @@ export async function reconcileObject(
   const skipsWrites = plugin.enforcement !== "enforce" && plugin.reconcile.alwaysApply !== true;
   const logWrite = (verb: string, resource: string, target: ObjectName) =>
     log.info({ verb, resource, namespace: target.namespace, name: target.name }, "would write, not enforced");
-  const failure = new AbortController();
-  const signal = AbortSignal.any([term.signal, failure.signal]);
+  const controller = new AbortController();
+  const { signal } = controller;
+  // The signal's listeners are plugin code.
+  const abort = (reason: unknown) => plugin.run(() => controller.abort(reason));
+  // On Node.js 22, `AbortSignal.any` would keep some memory for each call until the term ends.
+  const onTermEnd = () => abort(term.signal.reason);
+  if (term.signal.aborted) onTermEnd();
   // Unlike a review, a reconcile is never a dry run, and it may always write what the plugin declares in `writes`.
   const cluster = plugin.openCluster({
     ...(skipsWrites && { logWrite }),
@@ -65,6 +70,7 @@ export async function reconcileObject(
   const handle = (watched?: WatchedCall) =>
     plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
   const endCall = plugin.health?.startCall("reconcile");
+  term.signal.addEventListener("abort", onTermEnd);
   try {
     const result = await (watchdog === undefined
       ? handle()
@@ -74,12 +80,12 @@ export async function reconcileObject(
     return getRequeueSeconds(result);
   } catch (error) {
     if (!term.signal.aborted) endCall?.(false);
-    // Cancel the calls that are still running, or each retry would add more. The signal's listeners are plugin code.
-    const reason = new GatewrightError("GW_CONTEXT_ENDED", `reconcile.handle of plugin "${plugin.name}" has failed`);
-    plugin.run(() => failure.abort(reason));
+    // Cancel the calls that are still running, or each retry would add more.
+    abort(new GatewrightError("GW_CONTEXT_ENDED", `reconcile.handle of plugin "${plugin.name}" has failed`));
     throw error;
   } finally {
     hasEnded = true;
+    term.signal.removeEventListener("abort", onTermEnd);
   }
 }
 
