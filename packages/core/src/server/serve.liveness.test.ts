@@ -221,7 +221,7 @@ describe("serve(options): the liveness probe after an uncaught error", () => {
 
   describe("during a rollout", () => {
     const ROLLOUT =
-      "registration: async () => ({ removed: () => new Set(), isRollingOut: async () => true, async close() {} }),";
+      "registration: async () => ({ registeredPaths: () => new Map(), isRollingOut: async () => true, async close() {} }),";
 
     const runSelfTest = () => until("the self-test ends", async () => !(await call("/readyz")).includes("is running"));
 

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject, WebhookEndpoint } from "@gatewright/core";
+import type { RegistrationContext } from "@gatewright/core/config";
 import { REACHABILITY_PATH, REACHED } from "@gatewright/core/review";
 import { Gauge } from "prom-client";
 import { sleep } from "../wait.ts";
-import type { RegistrationTask } from "./registrar.ts";
 
 /** Label that only the objects of this check have. Its value is the name of the webhook configurations. */
 const CHECK_LABEL = "gatewright.dev/reachability-check";
@@ -124,6 +124,13 @@ export async function findPersistentReachabilityError(
   }
 }
 
+interface WatchTask extends Pick<RegistrationContext, "endpoints" | "log" | "registry"> {
+  readonly connection: ClusterConnection;
+  readonly settings: { readonly name: string; readonly namespace: string };
+  readonly timings: { readonly checkMs: number; readonly loadMs: number };
+  readonly signal: AbortSignal;
+}
+
 /**
  * Periodically checks whether the API server can call the webhooks, until shutdown.
  *
@@ -131,7 +138,7 @@ export async function findPersistentReachabilityError(
  * @param isPending - returns whether this server is the leader, and a first installation has failed its own check
  */
 export async function watchReachability(
-  { connection, settings, endpoints, log, registry, timings, signal }: RegistrationTask,
+  { connection, settings, endpoints, log, registry, timings, signal }: WatchTask,
   { isCurrent, isPending }: { isCurrent(): boolean; isPending(): boolean },
 ): Promise<void> {
   let wasReachable: boolean | undefined;
