@@ -52,6 +52,13 @@ describe("startRegistration(options, context): conversions", () => {
     expect((await getClientConfig(connection))?.service).to.deep.equal(service);
   });
 
+  it("registers while a first installation waits until the API server can call the server", async () => {
+    const connection = await withCrd(createInstalledCluster());
+    const server = await servers.start(connection, { conversions, isReachable: false, loadMs: 0 });
+    await server.untilLogged("nothing is enforced yet");
+    await untilCas(connection, servers.certificate().ca);
+  });
+
   for (const conversion of [undefined, { strategy: "None" }]) {
     it(`reverts spec.conversion: ${JSON.stringify(conversion)} without a backoff, but backs off for other drift`, async () => {
       const connection = await withCrd(createInstalledCluster());

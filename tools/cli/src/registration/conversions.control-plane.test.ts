@@ -9,7 +9,12 @@ import {
   registrationPolicyRules,
   selfManagedCertificate,
 } from "@gatewright/kubernetes";
-import { CRDS, type LiveCrd, resolveRegistrationSettings } from "@gatewright/kubernetes/registration";
+import {
+  CRDS,
+  createReachabilityEndpoint,
+  type LiveCrd,
+  resolveRegistrationSettings,
+} from "@gatewright/kubernetes/registration";
 import { startTcpProxy, type TcpProxy } from "@gatewright/test-helpers";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
@@ -249,6 +254,17 @@ describe("a server with a conversion, on a real API server", () => {
     };
     await registerWith({ ...admin, apply });
     expect((await getConversion())?.webhook?.clientConfig?.url).to.equal(`https://127.0.0.1:10/convert/${CRD_NAME}`);
+  });
+
+  it("is registered by gatewright register although the API server cannot call a first installation", async () => {
+    const settings = resolveRegistrationSettings({ url: "https://127.0.0.1:11" }, { namespace: "default" });
+    await unregister(admin, settings);
+    const ca = { kind: "secret", name: "gatewright-tls" } as const;
+    const endpoints = [{ ...createReachabilityEndpoint("gatewright"), name: "plugin.example.com" }];
+    const plan = { settings, endpoints, conversions: server.conversions, port: 11, ca };
+    const error = await register(admin, plan, { timeoutSeconds: undefined, showProgress() {} }).catch(String);
+    expect(error).to.include("nothing is enforced yet");
+    expect((await getConversion())?.webhook?.clientConfig?.url).to.equal(`https://127.0.0.1:11/convert/${CRD_NAME}`);
   });
 
   it("leaves the caBundle to cert-manager if the server does not register itself", async () => {
