@@ -66,8 +66,8 @@ const SUITES: Readonly<Record<string, PluginSuite>> = {
   },
 };
 
-/** `readme-examples.test.ts` runs the tests that the pages of these plugins show. */
-const TESTED_ON_PAGE = ["image-scanner", "no-host-path"];
+/** `readme-examples.test.ts` and `long-lived-connections.test.ts` run these plugins, with what else their pages show. */
+const TESTED_ELSEWHERE = ["image-scanner", "no-host-path", "change-freeze"];
 
 describe("the plugins in the documentation", () => {
   let folder: string;
@@ -84,7 +84,7 @@ describe("the plugins in the documentation", () => {
     // `clone/tutorial.test.ts` and `readme-examples.test.ts` test the plugins of these pages.
     if (file === "docs/tutorial.md" || file.startsWith("docs/guides/")) continue;
     const deniesWarnsOrMutates = /\b(?:deny|warn)\(|mutate:/.test(code);
-    if (name === undefined || TESTED_ON_PAGE.includes(name) || !deniesWarnsOrMutates) continue;
+    if (name === undefined || TESTED_ELSEWHERE.includes(name) || !deniesWarnsOrMutates) continue;
     it(`${name} in ${file} passes PluginTester`, async () => {
       expect(SUITES, "add a suite").to.have.property(name);
       const path = join(folder, `${index}.mts`);
