@@ -24,9 +24,10 @@ export async function startServedPlane(
     webhooks: Record<string, WebhookOptions>;
     aroundReview?: AroundReview;
     apiServerArgs?: string[];
+    controllerManager?: boolean;
   },
 ): Promise<ServedPlane> {
-  const { webhooks, aroundReview, apiServerArgs = [] } = options;
+  const { webhooks, aroundReview, apiServerArgs = [], controllerManager = false } = options;
   const folder = await mkdtemp(join(tmpdir(), "gatewright-testing-"));
   const server = await createServer({
     webhooks,
@@ -37,7 +38,7 @@ export async function startServedPlane(
     shutdown: { gracePeriodSeconds: 0 },
     ...(aroundReview === undefined ? {} : { aroundReview }),
   });
-  const plane = await useControlPlane(file, { controllerManager: false, apiServerArgs });
+  const plane = await useControlPlane(file, { controllerManager, apiServerArgs });
   const close = async () => {
     await server.close();
     await rm(folder, { recursive: true, force: true });

@@ -1,6 +1,9 @@
-import type { AdmissionRequest } from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { isRecord } from "@gatewright/core/k8s";
 import type { Trace } from "../admission/admit.ts";
-import { updates } from "../admission/requests.ts";
+import { withDefaults } from "../admission/defaults.ts";
+import { creates, updates } from "../admission/requests.ts";
+import { type Fields, formatPath, getAt, listChanges } from "../objects/changes.ts";
 import { listImmutableChanges } from "../objects/fields.ts";
 import type { Problem } from "./assertions.ts";
 
@@ -11,6 +14,14 @@ const DENIAL_ADVICE =
 const MUTATION_ADVICE =
   'Keep "UPDATE" in on, but set the field only if hasChanged() is true for exactly this field. ' +
   "Without UPDATE, a second kubectl apply fails if the plugin has overwritten a value from the manifest";
+
+const REPLICA_SET_ADVICE =
+  "The Deployment controller finds its ReplicaSet by comparing Pod templates. If they differ, as they do for a " +
+  "Deployment that is older than the plugin, it creates new ReplicaSets without end. " +
+  'Remove "apps/v1/replicasets" from on, and mutate Pods or Deployments instead. ' +
+  "To keep mutating other ReplicaSets, skip those that have a Deployment in metadata.ownerReferences";
+
+const TEMPLATE_PATH = ["spec", "template"];
 
 /**
  * Returns update requests as Kubernetes controllers send them, keyed by a description such as "removes a finalizer".
@@ -93,4 +104,63 @@ function checkImmutable({ sent, mutated, result }: Trace, messageContext: string
 function pointerToFieldName(pointer: string): string {
   const withoutIndexes = pointer.slice(1).replaceAll(/\/\d+\b/g, "");
   return withoutIndexes.replaceAll("/", ".");
+}
+
+/**
+ * Checks that a plugin does not change the Pod template of a ReplicaSet that a Deployment controls.
+ *
+ * @param mutate - sends a request to the mutators, and returns the object after their changes
+ */
+export async function checkReplicaSets(
+  mutate: (request: AdmissionRequest) => Promise<AdmissionObject | null>,
+  request: AdmissionRequest,
+): Promise<Problem[]> {
+  for (const written of listReplicaSetRequests(request)) {
+    const sent = withDefaults(written, undefined);
+    const mutated = await mutate(sent);
+    const [change] = listChanges(getAt(sent.object, TEMPLATE_PATH), getAt(mutated, TEMPLATE_PATH), TEMPLATE_PATH);
+    if (change === undefined) continue;
+    const message = `the plugin changed ${formatPath(change.path)} in a ReplicaSet that a Deployment controls`;
+    return [{ key: "replicaset template", message, hint: REPLICA_SET_ADVICE }];
+  }
+  return [];
+}
+
+/**
+ * Returns the requests with which the Deployment controller creates and scales a ReplicaSet, for a Deployment that has
+ * the Pod template of a request's workload or Pod. Source: kubernetes/pkg/controller/deployment/sync.go
+ */
+function listReplicaSetRequests({ object, namespace }: AdmissionRequest): AdmissionRequest[] {
+  const template = object && findPodTemplate(object);
+  if (object === null || !isRecord(template) || !namespace) return [];
+  const { name = "web", annotations } = object.metadata ?? {};
+  const templateMetadata = template["metadata"] as AdmissionObject["metadata"];
+  const hash = "5d4f8c7b96";
+  // A ReplicaSet gets the labels of the template. Add the object's own, because a plugin may select by those.
+  const labels = { ...object.metadata?.labels, ...templateMetadata?.labels, "pod-template-hash": hash };
+  const uid = "3f1c6a52-7d0e-4b8a-9c35-5e2d8b7a1f64";
+  const owner = { apiVersion: "apps/v1", kind: "Deployment", name, uid, controller: true, blockOwnerDeletion: true };
+  const withReplicas = (replicas: number) => ({
+    apiVersion: "apps/v1",
+    kind: "ReplicaSet",
+    metadata: { name: `${name}-${hash}`, labels, annotations, ownerReferences: [owner] },
+    spec: {
+      replicas,
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { ...templateMetadata, labels },
+        spec: { ...(template["spec"] as Fields), restartPolicy: "Always" },
+      },
+    },
+  });
+  const options = { namespace, dryRun: true, serviceAccount: "kube-system:deployment-controller" };
+  return [creates(withReplicas(1), options), updates(withReplicas(1), withReplicas(2), options)];
+}
+
+function findPodTemplate(object: AdmissionObject): unknown {
+  const spec = getAt(object, ["spec"]);
+  if (object.kind === "Pod") return { metadata: { annotations: object.metadata?.annotations }, spec };
+  const template = getAt(object.kind === "CronJob" ? getAt(spec, ["jobTemplate"]) : object, TEMPLATE_PATH);
+  // In a custom resource, `spec.template` can be something else.
+  return object.apiVersion === "apps/v1" || getAt(template, ["spec", "containers"]) ? template : undefined;
 }

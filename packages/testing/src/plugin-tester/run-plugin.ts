@@ -10,7 +10,7 @@ import { getRejection } from "../admission/result.ts";
 import { getOwnNamespace, sendRequest, type WebhookResult } from "../admission/send-request.ts";
 import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
-import { checkUpdates } from "./controller-updates.ts";
+import { checkReplicaSets, checkUpdates } from "./controller-updates.ts";
 import { loadDefinition } from "./definitions.ts";
 import { getErrorMessage } from "./error-message.ts";
 import { listActiveResources, waitForLateWork } from "./open-handles.ts";
@@ -82,6 +82,11 @@ export async function runPlugin(
     // Skip a patch that was rejected, because the updates would fail for the same reason.
     if (list === "denies" || (list === "patches" && real.allowed)) {
       otherProblems.push(...(await checkUpdates(send, request, trace)));
+    }
+    if (real.errors.length === 0) {
+      const mutate = async (sent: AdmissionRequest) =>
+        (await sendRequest(pipeline, "mutate", sent, namespaceLabels)).object;
+      otherProblems.push(...(await checkReplicaSets(mutate, request)));
     }
 
     const needsExplanation = findProblem(testCase, real) !== undefined && explainsMismatch;

@@ -1,0 +1,80 @@
+import { SYSTEM_CONTROLLERS } from "@gatewright/core";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { type Any, manifest, pod, runTester } from "../../test/naive-rules.ts";
+import { pullPolicy, setPullPolicy, WORKLOADS, workload } from "../../test/pull-policy.ts";
+import { creates, updates } from "../admission/requests.ts";
+
+describe("PluginTester: the ReplicaSets of a Deployment", () => {
+  const deployment = workload("Deployment", "web");
+  const getFailure = async (hook: object, request = creates(deployment), suite: object = {}) => {
+    const acceptedBypasses = { "no allowed case": "One case is enough." };
+    const patches = [{ request, object() {} }];
+    return (await runTester(pullPolicy(hook), { patches, acceptedBypasses, ...suite })).failure;
+  };
+  const FINDING = "in a ReplicaSet that a Deployment controls";
+
+  it("fails a mutator that changes the Pod template, and says what to do", async () => {
+    expect(await getFailure({}))
+      .to.include(`the plugin changed spec.template.spec.containers[0].imagePullPolicy ${FINDING}`)
+      .and.include('Remove "apps/v1/replicasets" from on')
+      .and.include('{ "replicaset template": ');
+  });
+
+  const template = { spec: { ...deployment.spec.template.spec, restartPolicy: "Never" } };
+  const cronJob = manifest("batch/v1", "CronJob", {
+    spec: { schedule: "@daily", jobTemplate: { spec: { template } } },
+  });
+  const optedIn = { ...deployment, metadata: { name: "web", labels: { pull: "always" } } };
+  const harmful: Record<string, Parameters<typeof getFailure>> = {
+    "is tested with a ReplicaSet without an owner": [{}, creates(workload("ReplicaSet", "web"))],
+    "is tested with an update": [{}, updates(workload("Deployment", "web", "Always"), deployment)],
+    "is tested with a Pod": [{ on: { ...WORKLOADS, "v1/pods": ["CREATE"] } }, creates(pod())],
+    "is tested with a CronJob": [
+      {
+        on: { ...WORKLOADS, "batch/v1/cronjobs": ["CREATE"] },
+        handle: ({ object }: Any) => setPullPolicy({ object: object.spec.jobTemplate ?? object }),
+      },
+      creates(cronJob),
+    ],
+    "only handles the creation of ReplicaSets": [{ on: { ...WORKLOADS, "apps/v1/replicasets": ["CREATE"] } }],
+    "only handles updates of ReplicaSets": [{ on: { ...WORKLOADS, "apps/v1/replicasets": ["UPDATE"] } }],
+    "exempts another controller": [{ exemptUsernames: ["system:serviceaccount:kube-system:replicaset-controller"] }],
+    "annotates the template": [
+      { handle: ({ object }: Any) => void (object.spec.template.metadata.annotations = { a: "b" }) },
+    ],
+    "is tested with a Deployment that has no containers": [
+      { handle: ({ object }: Any) => void (object.spec.template.metadata.annotations = { a: "b" }) },
+      creates(manifest("apps/v1", "Deployment", { spec: { template: { metadata: { labels: { app: "a" } } } } })),
+    ],
+    "needs an opt-in label": [
+      { handle: (request: Any) => void (request.object.metadata.labels?.pull && setPullPolicy(request)) },
+      creates(optedIn),
+    ],
+  };
+  for (const [name, args] of Object.entries(harmful)) {
+    it(`fails a mutator that ${name}`, async () => expect(await getFailure(...args)).to.include(FINDING));
+  }
+
+  const isControlled = ({ metadata }: Any) =>
+    metadata.ownerReferences?.some(({ kind, controller }: Any) => controller && kind === "Deployment");
+  const harmless: Record<string, object> = {
+    "doesn't handle ReplicaSets": { on: { "apps/v1/deployments": ["CREATE", "UPDATE"] } },
+    "exempts all controllers": { exemptUsernames: SYSTEM_CONTROLLERS },
+    "exempts the Deployment controller": {
+      exemptUsernames: ["system:serviceaccount:kube-system:deployment-controller"],
+    },
+    "skips controlled ReplicaSets": {
+      handle: (request: Any) => void (isControlled(request.object) || setPullPolicy(request)),
+    },
+    "only labels the ReplicaSet, and adds an empty list that the API server drops": {
+      handle({ object: { metadata, spec } }: Any) {
+        metadata.labels = { ...metadata.labels, team: "a" };
+        if (spec.template?.spec) spec.template.spec.volumes ??= [];
+      },
+    },
+  };
+  for (const [name, hook] of Object.entries(harmless)) {
+    it(`passes a mutator that ${name}`, async () => expect(await getFailure(hook)).to.equal(""));
+  }
+});
