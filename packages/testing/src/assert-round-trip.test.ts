@@ -117,6 +117,72 @@ describe("assertRoundTrip(conversion, samples)", () => {
     });
   }
 
+  describe("with a field whose type differs between the versions", () => {
+    /** Returns a converter that maps `spec.value`, unless it's missing. */
+    const mapValue =
+      (convert: Convert): Convert =>
+      ({ spec }) => ({ spec: spec && { value: spec.value === undefined ? undefined : convert(spec.value) } });
+    const check = (toHub: Convert, fromHub: Convert, v1: unknown, v2: unknown) =>
+      checkWith(mapValue(toHub), mapValue(fromHub), { value: v1 }, { value: v2 });
+    const split: Convert = (text) => ({ minute: text?.split(" ")[0], hour: text?.split(" ")[1] });
+    const join: Convert = (parts) => `${parts?.minute ?? "*"} ${parts?.hour ?? "*"}`;
+    const schedules = ["0 3", { minute: "5", hour: "4" }] as const;
+
+    it("names the ignored value and its replacement", () => {
+      expect(check(split, join, ...schedules)).to.throw(
+        'v2 → v1: a user can send the v1 value "0 3" as spec.value, but the conversion ignores it ' +
+          'and sets spec.value to "* *"; throw an error if the value has the wrong type',
+      );
+    });
+
+    const toPort: Convert = (port) => ({ port });
+    const inventions: Record<string, Parameters<typeof check>> = {
+      "a default that equals the sample": [split, join, "0 3", { minute: "*", hour: "*" }],
+      "a default in the hub": [join, split, schedules[1], schedules[0]],
+      "a default in a list": [
+        (ports) => ports?.map(toPort),
+        (ports) => ports?.map((item: Any) => item.port ?? 80),
+        [443],
+        [{ port: 8443 }],
+      ],
+      "false for true": [(text) => text === "true", String, "true", true],
+    };
+    for (const [name, args] of Object.entries(inventions)) {
+      it(`finds ${name}`, () => expect(check(...args)).to.throw("but the conversion ignores it"));
+    }
+
+    it("finds a default although an annotation records the input", () => {
+      const fromHub: Convert = (object) => ({
+        ...mapValue(join)(object),
+        metadata: { annotations: { input: JSON.stringify(object.spec) } },
+      });
+      expect(checkWith(mapValue(split), fromHub, { value: schedules[0] }, { value: schedules[1] })).to.throw("ignores");
+    });
+
+    const remedies: Record<string, Convert> = {
+      throws() {
+        throw new TypeError("must be an object");
+      },
+      "omits the value": () => undefined,
+      "keeps the value": (text) => text,
+      "coerces the value": (text) => `${split(text).minute} *`,
+    };
+    for (const [name, remedy] of Object.entries(remedies)) {
+      const fromHub: Convert = (value) => (typeof value === "string" ? remedy : join)(value);
+      it(`accepts a conversion that ${name}`, () => check(split, fromHub, ...schedules)());
+    }
+
+    it("accepts conversions between strings, numbers and booleans", () => {
+      check(Number, String, "9", 9)();
+      check(Boolean, Number, 1, true)();
+    });
+
+    it("accepts a constant beside the omitted value", () => {
+      const toHub: Convert = (text) => ({ type: "cron", cron: typeof text === "string" ? text : undefined });
+      check(toHub, (parts) => parts?.cron, "0 3", { type: "cron", cron: "5 4" })();
+    });
+  });
+
   it("fails if a version has no sample", () => {
     expect(() => assertRoundTrip(widgets, samples.slice(1))).to.throw("v1alpha1 has no sample");
   });

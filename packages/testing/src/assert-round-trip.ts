@@ -1,7 +1,7 @@
 import { AssertionError } from "node:assert";
 import { ConfigurationError, type Conversion, type KubernetesObject } from "@gatewright/core";
 import { validateConversions } from "@gatewright/core/config";
-import { isRecord } from "@gatewright/core/k8s";
+import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import { convertObject } from "@gatewright/core/review";
 import { copyJson } from "./admission/json.ts";
 import { formatPath, getAt, listFields, omit, type Path, setAt } from "./objects/changes.ts";
@@ -19,7 +19,8 @@ interface PartialObject {
  *
  * Each sample is also converted with one field removed at a time, because server-side apply sends partial objects. If
  * the conversion preserves a field in a label or annotation, users of a version that has the field must not be able to
- * set it that way.
+ * set it that way. If a field's type differs between the samples, each version also gets the other's value, which the
+ * conversion must not replace with an unrelated one.
  *
  * @throws AssertionError that names each problem, such as a version without a sample
  * @throws ConfigurationError if a server would reject the conversion
@@ -34,15 +35,17 @@ export function assertRoundTrip<const Samples extends readonly KubernetesObject[
   if (issues.length > 0) throw new ConfigurationError(issues);
   const versions = [conversion.hub, ...Object.keys(conversion.versions)];
   const problems: string[] = [];
-  for (const [index, written] of samples.entries()) {
-    // Normalize the sample to what an API server sends: plain JSON that always has metadata.
-    const sample = copyJson<KubernetesObject>({ ...written, metadata: written.metadata ?? {} });
+  // Normalize the samples to what an API server sends: plain JSON that always has metadata.
+  const objects = samples.map((sample) => copyJson<KubernetesObject>({ ...sample, metadata: sample.metadata ?? {} }));
+  for (const [index, sample] of objects.entries()) {
     const sampleVersion = getVersion(sample);
     const label = `${sample.kind} ${sample.metadata?.name ?? `at index ${index}`}`;
     for (const otherVersion of versions.filter((version) => version !== sampleVersion)) {
       const trip = `${label}, ${sampleVersion} → ${otherVersion} → ${sampleVersion}`;
       for (const problem of findRoundTripProblems(conversion, sample, otherVersion))
         problems.push(`${trip}: ${problem}`);
+      for (const problem of findInventedValues(conversion, sample, otherVersion, objects))
+        problems.push(`${label}, ${sampleVersion} → ${otherVersion}: ${problem}`);
     }
   }
   for (const version of versions.filter((name) => !samples.some((sample) => getVersion(sample) === name))) {
@@ -146,6 +149,74 @@ function* findMetadataBypasses(
       break;
     }
   }
+}
+
+/**
+ * Gives a sample the values that have another type in the samples of other versions, as a user does who changes only
+ * `apiVersion`. The API server converts such a request for mutators before it validates the schema.
+ */
+function* findInventedValues(
+  conversion: Conversion,
+  sample: KubernetesObject,
+  version: string,
+  samples: readonly KubernetesObject[],
+): Generator<string> {
+  const convertWith = (path: Path, value: unknown) => {
+    try {
+      // Leave out the metadata, because a copy of the value in an annotation doesn't make the field correct.
+      return omit(convertObject(conversion, setAt(sample, path, value), version), ["metadata"]);
+    } catch {
+      return undefined;
+    }
+  };
+  for (const other of samples.filter(({ apiVersion }) => apiVersion !== sample.apiVersion)) {
+    for (const path of listTypeChanges(sample, other)) {
+      const value = getAt(other, path);
+      const result = convertWith(path, value);
+      const isKept = isEqualData(getAt(result, path), value);
+      const isIgnored = !isEqualData(value, alter(value)) && isEqualData(result, convertWith(path, alter(value)));
+      if (result === undefined || isKept || !isIgnored) continue;
+      // A value of the result stands for this field if a valid input leads to a different one.
+      const validValue = getAt(sample, path);
+      const validResults = [validValue, alter(validValue)].flatMap((input) => convertWith(path, input) ?? []);
+      const invented = listScalars(result).find((place) =>
+        validResults.some((validResult) => getAt(validResult, place) !== getAt(result, place)),
+      );
+      if (invented === undefined) continue;
+      yield `a user can send the ${getVersion(other)} value ${JSON.stringify(value)} as ${formatPath(path)}, ` +
+        `but the conversion ignores it and sets ${formatPath(invented)} ` +
+        `to ${JSON.stringify(getAt(result, invented))}; throw an error if the value has the wrong type`;
+    }
+  }
+}
+
+function listChildren(value: unknown): [key: string | number, child: unknown][] {
+  if (Array.isArray(value)) return [...value.entries()];
+  return isRecord(value) ? Object.entries(value) : [];
+}
+
+/** Returns the paths of the fields and list elements that both values have, but with different types. */
+function listTypeChanges(a: unknown, b: unknown, path: Path = []): Path[] {
+  if (a === null || b === null || b === undefined) return [];
+  if (typeof a !== typeof b || Array.isArray(a) !== Array.isArray(b)) return [path];
+  return listChildren(a).flatMap(([key, child]) => listTypeChanges(child, getAt(b, [key]), [...path, key]));
+}
+
+/** Returns the paths of all strings, numbers and booleans. */
+function listScalars(value: unknown, path: Path = []): Path[] {
+  if (typeof value !== "object") return [path];
+  return listChildren(value).flatMap(([key, child]) => listScalars(child, [...path, key]));
+}
+
+/** Changes each string, number and boolean in a value. A string with digits keeps its format, such as `10Gi`. */
+function alter(value: unknown): unknown {
+  if (typeof value === "boolean") return !value;
+  if (typeof value === "number") return value + 1;
+  if (typeof value === "string") {
+    return /\d/.test(value) ? value.replaceAll(/\d/g, (digit) => (digit === "1" ? "2" : "1")) : `${value}x`;
+  }
+  if (Array.isArray(value)) return value.map(alter);
+  return isRecord(value) ? Object.fromEntries(listChildren(value).map(([key, child]) => [key, alter(child)])) : value;
 }
 
 function* findDifferences(before: unknown, after: unknown, path: string): Generator<string> {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type Conversion, createServer, type Server, type VersionConverter } from "@gatewright/core";
+import { type Conversion, createServer, definePlugin, type Server, type VersionConverter } from "@gatewright/core";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { assertRoundTrip } from "@gatewright/testing";
 import { type ControlPlane, registerServer } from "@gatewright/testing/control-plane";
@@ -27,6 +27,14 @@ function toVersion(name: string, field: string) {
   return { name, served: true, storage: name === "v1", schema: { openAPIV3Schema } };
 }
 
+const getCode = (name: string) => snippets.find(({ code }) => code.startsWith(`// ${name}.ts`))?.code ?? "";
+
+async function importConversion({ dir }: ControlPlane, name: string, code: string): Promise<Conversion> {
+  const file = join(dir, `${name}.mts`);
+  writeFileSync(file, code.replace("@gatewright/core", import.meta.resolve("@gatewright/core")));
+  return (await import(pathToFileURL(file).href)).default;
+}
+
 describe("the conversion in docs/conversion.md", () => {
   let plane: ControlPlane;
   let server: Server;
@@ -36,10 +44,7 @@ describe("the conversion in docs/conversion.md", () => {
 
   before(async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
-    const { code = "" } = snippets.find((snippet) => snippet.code.startsWith("// widgets.ts")) ?? {};
-    const file = join(plane.dir, "widgets.mts");
-    writeFileSync(file, code.replace("@gatewright/core", import.meta.resolve("@gatewright/core")));
-    conversion = (await import(pathToFileURL(file).href)).default;
+    conversion = await importConversion(plane, "widgets", getCode("widgets"));
     const names = { kind: "Widget", plural: "widgets" };
     const versions = [toVersion("v1", "size"), toVersion("v2", "replicas")];
     await plane.request("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
@@ -95,5 +100,90 @@ describe("the conversion in docs/conversion.md", () => {
     expect(() => assertRoundTrip(conversion, [v1, widget("v2", "b", { replicas: 5, paused: true })])).to.throw(
       code.trim(),
     );
+  });
+});
+
+describe("the conversion in docs/conversion.md that changes the type of a field", () => {
+  /** The group of the page's conversion, and that of a copy without its errors. */
+  const [CHECKED, UNCHECKED] = ["shop.example.com", "unchecked.example.com"];
+  const conversions = new Map<string, Conversion>();
+  let plane: ControlPlane;
+  let server: Server;
+
+  const tasks = (group: string, version: string) => `/apis/${group}/${version}/namespaces/default/tasks`;
+  const task = (group: string, version: string, schedule: unknown, name = "a") => ({
+    apiVersion: `${group}/${version}`,
+    kind: "Task",
+    metadata: { name },
+    spec: { schedule },
+  });
+  const create = (group: string, version: string, schedule: unknown, name?: string) =>
+    plane.request(tasks(group, version), { body: task(group, version, schedule, name) });
+  const getStored = async (group: string, name: string) =>
+    (await plane.request(`${tasks(group, "v1")}/${name}`)).body.spec?.schedule;
+
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    const text = { type: "string" };
+    const schedules = { v1: text, v2: { type: "object", properties: { minute: text, hour: text } } };
+    const versions = Object.entries(schedules).map(([name, schedule]) => {
+      const openAPIV3Schema = { type: "object", properties: { spec: { type: "object", properties: { schedule } } } };
+      return { name, served: true, storage: name === "v1", schema: { openAPIV3Schema } };
+    });
+    for (const group of [CHECKED, UNCHECKED]) {
+      const code = getCode("tasks").replaceAll(CHECKED, group);
+      conversions.set(
+        group,
+        await importConversion(plane, group, group === CHECKED ? code : code.replaceAll("throw ", "")),
+      );
+      const spec = { group, scope: "Namespaced", names: { kind: "Task", plural: "tasks" }, versions };
+      await plane.request("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
+        body: { metadata: { name: `tasks.${group}` }, spec },
+      });
+      await plane.kubectl(["wait", "--for=condition=Established", `crd/tasks.${group}`]);
+    }
+    const defaults = definePlugin({
+      name: "defaults",
+      mutate: {
+        on: { [`${CHECKED}/v1/tasks`]: ["CREATE"], [`${UNCHECKED}/v1/tasks`]: ["CREATE"] } as never,
+        handle({ object }: { object: { metadata: { labels?: object } } }) {
+          object.metadata.labels ??= { tier: "standard" };
+        },
+      } as never,
+    });
+    server = await createServer({
+      port: 0,
+      log: "silent",
+      shutdown: { gracePeriodSeconds: 0 },
+      webhooks: { "tasks.example.com": { plugins: [defaults()] } },
+      conversions: [...conversions.values()],
+    });
+    await registerServer(plane, server);
+  });
+  after(() => server?.close());
+
+  it("converts a valid schedule", async () => {
+    await create(CHECKED, "v2", { minute: "0", hour: "3" }, "valid");
+    expect(await getStored(CHECKED, "valid")).to.equal("0 3 * * *");
+  });
+
+  it("rejects a string in v2", async () => {
+    expect((await create(CHECKED, "v2", "0 3 * * *")).text).to.include("spec.schedule must be an object in v2");
+    expect(await getStored(CHECKED, "a")).to.equal(undefined);
+  });
+
+  it("would store an invented schedule without the type check", async () => {
+    await create(UNCHECKED, "v2", "0 3 * * *");
+    expect(await getStored(UNCHECKED, "a")).to.equal("* * * * *");
+  });
+
+  it("passes the round trip only with the type check", () => {
+    const check = (group: string) => () =>
+      assertRoundTrip(conversions.get(group) as Conversion, [
+        task(group, "v1", "0 3 * * *"),
+        task(group, "v2", { minute: "0", hour: "3" }),
+      ]);
+    check(CHECKED)();
+    expect(check(UNCHECKED)).to.throw('ignores it and sets spec.schedule to "* * * * *"');
   });
 });
