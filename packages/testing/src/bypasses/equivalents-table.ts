@@ -260,6 +260,8 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
       return hasNoTag(untagged) && { image: `registry.test:5000/${untagged}` };
     },
     ifAllowed: ({ image }) => ({ image: `${image.replace(/:latest$/, "")}:1.0.0` }),
+    // A rule that allows the image from another registry is about its name, and not about its tag.
+    ifDenied: ({ image }) => ({ image: `registry.test/${image}` }),
     reason: "The colon belongs to the registry's port, so this image has the tag latest.",
   },
   "default registry": {

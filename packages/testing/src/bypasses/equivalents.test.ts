@@ -124,6 +124,12 @@ describe("PluginTester: equivalent values", () => {
       pod({ image: "app:latest" }),
       (object) => images(object).some((image) => !/:(?!latest$)[^/]+$/.test(image)),
     ],
+    "denies one image by its exact name": [pod(), pod({ image: "nginx" }), has('"image":"nginx"')],
+    "denies one image of one registry by its exact name": [
+      pod({ image: "example.com/app:1" }),
+      pod({ image: "example.com/nginx" }),
+      has('"image":"example.com/nginx"'),
+    ],
     "enforces a maximum memory limit": [
       memory("1Gi"),
       memory("8Gi"),
