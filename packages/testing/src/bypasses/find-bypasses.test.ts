@@ -390,6 +390,40 @@ describe("PluginTester: a denied element beside an allowed one", () => {
     it(`reports nothing for a required ${name}`, async () => expect(await isFound(rule)).to.equal(false));
   }
 
+  const required: Record<string, [allowed: object, denied: object]> = {
+    env: [
+      { name: "TEAM", value: "a" },
+      { name: "OTHER", value: "b" },
+    ],
+    envFrom: [{ configMapRef: { name: "team" } }, { configMapRef: { name: "other" } }],
+    ports: [{ containerPort: 9090 }, { containerPort: 80 }],
+  };
+  for (const [list, [element, other]] of Object.entries(required)) {
+    const lacksElement = hasNo(JSON.stringify(element).slice(1, -1));
+    const rule: Rule = [
+      pod({ [list]: [element] }),
+      pod({ [list]: [other] }),
+      ({ spec }) => spec.containers.some((container: Any) => container[list] && lacksElement(container)),
+    ];
+
+    it(`shows the Pod without ${list} if a rule requires an element, but skips a missing list`, async () => {
+      expect((await testRule(rule)).failure)
+        .to.include(`can take the denied Pod, and remove spec.containers[0].${list}`)
+        .and.include('"containers":[{"name":"app","image":"app:1"}]')
+        .and.not.include("Check each element");
+    });
+
+    it(`reports nothing if an allowed case has no ${list}`, async () => {
+      expect((await testRule(rule, pod())).failure).not.to.include('{ "position ');
+    });
+  }
+
+  it("still shows both elements if a rule forbids one, but only when all are forbidden", async () => {
+    const isBad = ({ spec }: Any) => spec.containers[0].env?.every(({ name }: Any) => name === "DEBUG");
+    const { failure } = await testRule([pod({ env: [{ name: "TEAM" }] }), pod({ env: [{ name: "DEBUG" }] }), isBad]);
+    expect(failure).to.include("Check each element");
+  });
+
   it("reports a rule that one element of a custom resource's list satisfies, unless it's required", async () => {
     const suite = {
       cluster: withDisks(),

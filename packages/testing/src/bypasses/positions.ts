@@ -1,4 +1,4 @@
-import type { AdmissionObject } from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
@@ -159,6 +159,19 @@ async function tryPositions(search: Search, suspect: Suspect): Promise<UnkeyedFi
   if (!dependsOnOrder && !(await forbidsElement(search, suspect, list))) return undefined;
   if (await isIntended(search, suspect, list)) return undefined;
   const user = describeUser(attempt.request);
+  if (!dependsOnOrder && (await skipsMissingList(search, suspect, list))) {
+    const lacksList = ({ object }: AdmissionRequest) =>
+      getAt(object, path.slice(0, -1)) !== undefined && listAt(object, path).length === 0;
+    if (attempt.intended.some(lacksList)) return undefined;
+    return {
+      story: `${user} can take the denied ${forbidden.kind}, and remove ${formatPath(path)}`,
+      commands: [toCreateCommand(omit(forbidden, path))],
+      advice: [
+        "The plugin gets this request, and allows it. It requires an element in the list, but not the list itself.",
+        "Treat a missing list as an empty one. If the list is optional, add this object to allows.",
+      ],
+    };
+  }
   return {
     story: `${user} can put the denied element of ${formatPath(path)} ${bypass.place} an allowed one`,
     commands: [toCreateCommand(bypass.object)],
@@ -186,6 +199,19 @@ async function forbidsElement(search: Search, { path, index, model }: Suspect, l
   return (
     INDEPENDENT_LISTS.test(toFieldName(path)) && isOnlyElement && allowsList(search, path, [toSimilar(model, element)])
   );
+}
+
+/**
+ * Returns whether the rule appears to require the allowed element, but only if the list exists. The object with both
+ * elements then complies with the rule, and the bypass is the object without the list.
+ */
+async function skipsMissingList(search: Search, { path, index, model }: Suspect, list: Fields[]): Promise<boolean> {
+  const { attempt, denial, forbidden, isValid } = search;
+  const element = list[index];
+  if (list.length > 1 || INDEPENDENT_LISTS.test(toFieldName(path))) return false;
+  if (namesElement(denial, [...path, index], element, model) || !(await allowsList(search, path, []))) return false;
+  const withSimilar = setAt(forbidden, path, [toSimilar(model, element, { altersNumbers: true })]);
+  return isValid(withSimilar) && isDenied(await sendCreate(attempt, withSimilar));
 }
 
 /** Returns whether the plugin allows the denied object with these elements. An empty list is left out. */
@@ -263,9 +289,10 @@ function toUnique(model: unknown, list: readonly unknown[], { kind }: AdmissionO
 }
 
 /** Returns the allowed element with slightly different values in the fields in which the denied element differs. */
-function toSimilar(model: unknown, element: unknown): unknown {
+function toSimilar(model: unknown, element: unknown, { altersNumbers = false } = {}): unknown {
   const alter = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(alter);
+    if (typeof value === "number" && altersNumbers) return value + 1;
     if (typeof value !== "string") return value;
     // Another repository in the same registry, another host in the same domain, or another name with the same prefix.
     if (/[/:]/.test(value)) return value.replace(/[^/]+$/, (last) => (/^\d+$/.test(last) ? last : `x${last}`));
