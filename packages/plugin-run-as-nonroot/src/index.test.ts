@@ -353,6 +353,69 @@ PluginTester.run("run-as-nonroot: warnings", plugin, {
   ],
 });
 
+const claim = { name: "data", persistentVolumeClaim: { claimName: "data" } };
+const claimTemplate = { spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } } };
+const ephemeralClaim = { name: "scratch", ephemeral: { volumeClaimTemplate: claimTemplate } };
+const emptyDir = { name: "tmp", emptyDir: {} };
+const withVolumes = (volumes: object[], own: object = {}, containers?: SecurityContext[]) =>
+  withSpec({ volumes } as PodSecurity, pod(own, containers));
+
+/** Returns a case in which the plugin changes the settings of a Pod with these volumes, without a warning. */
+const setsWithVolumes = (name: string, volumes: object[], own: object, after: object, config = {}) => ({
+  name,
+  config,
+  request: creates(withVolumes(volumes, own)),
+  object: withVolumes(volumes, after),
+  warnings: [],
+});
+
+PluginTester.run("run-as-nonroot: volumes", plugin, {
+  patches: [
+    ...[claim, ephemeralClaim].map((volume) => ({
+      ...setsWithVolumes(`a Pod with the claim ${volume.name}, with a warning`, [emptyDir, volume], {}, defaults),
+      warnings: [
+        `run-as-nonroot runs this Pod as uid 1234, which may not be able to write to volume "${volume.name}"; ` +
+          "set spec.securityContext.fsGroup",
+      ],
+    })),
+    setsWithVolumes("a Pod without a claim", [emptyDir], {}, defaults),
+    setsWithVolumes("a Pod with a claim and an fsGroup", [claim], { fsGroup: 0 }, { ...defaults, fsGroup: 0 }),
+    setsWithVolumes("a Pod with a claim and its image's user", [claim], {}, imageUser, { runAsUser: null }),
+    setsWithVolumes("a Pod with a claim and its own uid", [claim], { runAsUser: 1234 }, defaults),
+    ...(
+      [
+        ["a claim", [claim], {}, { ...defaults, fsGroup: 2000 }],
+        ["no volumes, to which a later webhook may add one", [], {}, { ...defaults, fsGroup: 2000 }],
+        ["its own fsGroup", [claim], { fsGroup: 0 }, { ...defaults, fsGroup: 0 }],
+        ["its own uid", [claim], { runAsUser: 7 }, { runAsNonRoot: true, runAsUser: 7 }],
+      ] as const
+    ).map(([what, volumes, own, after]) =>
+      setsWithVolumes(`with the fsGroup option, a Pod with ${what}`, [...volumes], own, after, { fsGroup: 2000 }),
+    ),
+    {
+      ...setsWithVolumes("with the fsGroup option and runAsUser: null", [claim], {}, { ...imageUser, fsGroup: 0 }),
+      config: { runAsUser: null, fsGroup: 0 },
+    },
+  ],
+  allows: [
+    {
+      name: "a Pod with a claim that sets runAsNonRoot",
+      config: { fsGroup: 2000 },
+      request: creates(withVolumes([claim], imageUser)),
+      warnings: [],
+    },
+    {
+      name: "a Pod with a claim and a uid in each container",
+      request: creates(withVolumes([claim], {}, [uid7])),
+      warnings: [],
+    },
+  ],
+  rejectsConfig: [
+    { config: { fsGroup: -1 }, pointer: "/fsGroup", message: "must be >= 0" },
+    { config: { fsGroup: 2 ** 31 }, pointer: "/fsGroup", message: "must be <= 2147483647" },
+  ],
+});
+
 const OS = "kubernetes.io/os";
 const BETA_OS = "beta.kubernetes.io/os";
 const BUILD = "node.kubernetes.io/windows-build";

@@ -9,6 +9,9 @@ import {
 } from "./pod-security.ts";
 import { findViolations } from "./violations.ts";
 
+/** The largest uid and gid that Kubernetes accepts (apimachinery/pkg/util/validation, IsValidUserID). */
+const MAX_ID = 2_147_483_647;
+
 /**
  * Makes pods run as a user other than root. The plugin sets the fields that a pod does not set, and denies pods whose
  * settings contradict each other. The README describes the options and all cases.
@@ -26,9 +29,15 @@ export default definePlugin({
         description: "The uid of pods that set neither runAsNonRoot nor runAsUser. null keeps the user of the image.",
         type: ["integer", "null"],
         minimum: 1,
-        // The largest uid that Kubernetes accepts (apimachinery/pkg/util/validation, IsValidUserID).
-        maximum: 2_147_483_647,
+        maximum: MAX_ID,
         default: 1234,
+      },
+      fsGroup: {
+        description: "The group that owns the volumes of pods that set none of runAsNonRoot, runAsUser and fsGroup.",
+        type: "integer",
+        minimum: 0,
+        maximum: MAX_ID,
+        examples: [1234],
       },
       skippedNamespaces: {
         description: "Namespaces whose pods the plugin ignores.",
@@ -64,6 +73,8 @@ export default definePlugin({
       const hasContainerWithoutUid = containerContexts.some((context) => typeof context.runAsUser !== "number");
       // A new Pod with `nodeName` typically comes from `kubectl debug node`, whose users expect root, so warn them.
       if (spec.nodeName && hasContainerWithoutUid) warn(formatNodeDebugWarning(config.skippedNamespaces));
+      // Set this even if the Pod has no volume claim, because a later webhook can add one.
+      if (config.fsGroup !== undefined) spec.securityContext.fsGroup ??= config.fsGroup;
       if (config.runAsUser === null) return;
       // Set the uid at the Pod level, so that containers added later inherit it too.
       spec.securityContext.runAsUser = config.runAsUser;
@@ -73,6 +84,10 @@ export default definePlugin({
       );
       if (containerWithImageUser !== undefined) {
         warn(formatImageUserWarning(containerWithImageUser.name, config.runAsUser));
+      }
+      const claim = spec.volumes?.find((volume) => volume.persistentVolumeClaim ?? volume.ephemeral);
+      if (claim !== undefined && typeof spec.securityContext.fsGroup !== "number") {
+        warn(formatVolumeWarning(claim.name, config.runAsUser));
       }
     },
   },
@@ -108,6 +123,12 @@ function isSkipped(spec: DeepReadonly<PodSpec>, namespace: string, skippedNamesp
 function formatImageUserWarning(container: string, uid: number): string {
   const advice = "to keep that user, set spec.securityContext.runAsNonRoot: true";
   return `container "${container}" runs as uid ${uid} instead of the user of its image; ${advice}`;
+}
+
+/** Returns a warning for a Pod with a volume claim, because a new volume is usually writable only by root. */
+function formatVolumeWarning(volume: string, uid: number): string {
+  const advice = "set spec.securityContext.fsGroup";
+  return `run-as-nonroot runs this Pod as uid ${uid}, which may not be able to write to volume "${volume}"; ${advice}`;
 }
 
 /** Returns a warning for users of `kubectl debug node`, because the new pod will not run as root. */
