@@ -101,7 +101,9 @@ export const CONFIG = {
       examples: [{ "pod-security.kubernetes.io/enforce": ["baseline", "restricted"] }],
     },
     maxNamespacesPerOwner: {
-      description: "Maximum number of namespaces that a user can create. Each one takes memory in every server.",
+      description:
+        "Maximum number of namespaces that a user can create. Each one takes memory in every server. " +
+        "A burst of requests can create up to this number times the number of replicas.",
       type: "integer",
       minimum: 1,
       default: 100,

@@ -1,7 +1,6 @@
-import { type DeepReadonly, type KubernetesObject, matchesLabelSelector } from "@gatewright/core";
+import type { DeepReadonly, KubernetesObject } from "@gatewright/core";
 import type { Context } from "./messages.ts";
 import { type NamespaceObject, PREFIX } from "./ownership.ts";
-import type { Requirement } from "./state.ts";
 
 /** The field manager of this plugin's writes, which the server derives from the plugin's name. */
 const FIELD_MANAGER = "gatewright-namespace-tenancy";
@@ -64,30 +63,12 @@ export function findAllowedFields(
       const value = after.metadata?.[map]?.[key];
       const isAdded = value !== undefined && !Object.hasOwn(before?.metadata?.[map] ?? {}, key);
       if (!isAdded || !values.includes(value)) continue;
-      if (map === "labels" && bypassesWebhook({ key, value }, values, state.labelRequirements)) continue;
+      const isUnusable = state.unusableValues.some((unusable) => unusable.label === key && unusable.value === value);
+      if (map === "labels" && isUnusable) continue;
       fields.push(`metadata.${map}[${key}]`);
     }
   }
   return fields;
-}
-
-/**
- * Returns whether a label fails a webhook's requirement that the namespace would meet without the label, or with
- * another allowed value, which a mutating webhook might set by default.
- *
- * Each requirement counts by itself, because an administrator may add the rest of the selector's labels later.
- */
-function bypassesWebhook(
-  { key, value }: { key: string; value: string },
-  allowedValues: readonly string[],
-  requirements: readonly Requirement[],
-): boolean {
-  const alternatives = [{}, ...allowedValues.map((allowed) => ({ [key]: allowed }))];
-  return requirements
-    .filter((requirement) => requirement.key === key)
-    .map((requirement) => ({ matchExpressions: [requirement] }))
-    .filter((selector) => alternatives.some((labels) => matchesLabelSelector(selector, labels)))
-    .some((selector) => !matchesLabelSelector(selector, { [key]: value }));
 }
 
 function isProtectedKey(key: string, protectedKeys: readonly string[]): boolean {

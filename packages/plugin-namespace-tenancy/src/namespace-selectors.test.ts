@@ -1,4 +1,4 @@
-import { definePlugin, type LabelSelector, matchesLabelSelector } from "@gatewright/core";
+import { definePlugin, type LabelSelector, type Logger, matchesLabelSelector } from "@gatewright/core";
 import { admit, createPipeline, creates, type Pipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
@@ -76,6 +76,52 @@ describe("namespace-tenancy beside a webhook with a namespaceSelector", () => {
   it("denies a value that would bypass a webhook once an administrator adds another label", async () => {
     const { pipeline } = await start({ matchLabels: { stage: "prod" }, ...select(ENFORCE, "DoesNotExist") });
     expect(await listSettableLevels(pipeline)).to.deep.equal([]);
+  });
+
+  async function startWithTiers(allowedTiers: string[]) {
+    const warnings: unknown[] = [];
+    const log: Logger = {
+      debug() {},
+      info() {},
+      error() {},
+      child: () => log,
+      warn: (fields) => warnings.push(fields),
+    };
+    const cluster = createCluster();
+    const webhooks = {
+      "tenancy.example.com": { plugins: [namespaceTenancy({ allowedValues: { tier: allowedTiers } })] },
+      "dev.example.com": { plugins: [podPolicy()], namespaceSelector: { matchLabels: { tier: "dev" } } },
+      "prod.example.com": { plugins: [podPolicy()], namespaceSelector: select("tier", "In", "prod") },
+    };
+    const pipeline = await createPipeline({ webhooks, cluster, reconcile: false, log });
+    resources.push(pipeline, cluster);
+    return { pipeline, warnings };
+  }
+
+  it("logs the allowed values that tenants can't use at startup", async () => {
+    expect((await startWithTiers(["dev", "prod"])).warnings).to.deep.equal([
+      { label: "tier", value: "dev", bypassedWebhooks: ["prod.example.com"] },
+      { label: "tier", value: "prod", bypassedWebhooks: ["dev.example.com"] },
+    ]);
+    expect((await startWithTiers(["prod"])).warnings).to.deep.equal([]);
+  });
+
+  it("names the webhook that an allowed value would bypass", async () => {
+    const { pipeline } = await startWithTiers(["dev", "prod"]);
+    for (const request of [creates(owned({ tier: "dev" })), updates(owned({}), owned({ tier: "dev" }))]) {
+      expect((await admit(pipeline, request)).status?.message).to.match(
+        /this key is protected, and although this value is in allowedValues, it would bypass webhook prod.example.com$/,
+      );
+    }
+  });
+
+  it("names the webhooks that select namespaces by a protected label", async () => {
+    const { pipeline } = await startWithTiers(["prod"]);
+    for (const request of [creates(owned({ tier: "test" })), updates(owned({ tier: "prod" }), owned({}))]) {
+      expect((await admit(pipeline, request)).status?.message).to.match(
+        /this key is protected, and is in the namespaceSelector of webhook dev.example.com, prod.example.com$/,
+      );
+    }
   });
 
   it("allows an annotation with the key of a selected label", async () => {

@@ -289,6 +289,7 @@ const change = (annotations: Record<string, string>, facts: object = {}, before 
 const nobodys = namespace("team-a", { [OWNERS]: "[]" });
 
 const keepsOwners = [/^namespace "team-a" keeps its owners and members, although the update omits/];
+const removesCarol = /can outlast this change: .* carol$/;
 
 PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
   cluster: () => createCluster(),
@@ -306,7 +307,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       name: "an update with only members: the owners stay",
       request: change({ [MEMBERS]: '["bob"]' }),
       object: namespace("team-a", belongsTo(["alice"], ["bob"])),
-      warnings: keepsOwners,
+      warnings: [...keepsOwners, removesCarol],
     },
     {
       name: "an update that omits an empty annotation for the owners: it stays, without a warning",
@@ -317,6 +318,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       name: "an update with only owners: the creator stays",
       request: updates(createdNamespace("ann", ["alice"], ["carol"]), owned(["alice"])),
       object: createdNamespace("ann", ["alice"]),
+      warnings: [removesCarol],
     },
   ],
   allows: [
@@ -379,6 +381,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     {
       name: "a change of the owners by an administrator",
       request: change(belongsTo(["bob"]), root),
+      warnings: [removesCarol],
     },
     {
       name: "a new owner by an administrator, if the namespace belongs to nobody",
@@ -546,4 +549,42 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       message: /creator\] of namespace "team-a": only an administrator can/,
     },
   ],
+});
+
+describe("namespace-tenancy: removing owners and members", () => {
+  const before = owned(["alice", "carol"], ["bob", "group:developers"]);
+  async function review(after: ReturnType<typeof owned>, options: Parameters<typeof updates>[2] = {}) {
+    const cluster = createCluster();
+    try {
+      const { allowed, warnings } = await admit([namespaceTenancy()], updates(before, after, options), {
+        cluster,
+      });
+      return { allowed, warnings };
+    } finally {
+      await cluster.close();
+    }
+  }
+
+  for (const [action, after, names, options] of [
+    ["removes an owner", owned(["alice"], ["bob", "group:developers"]), "carol", {}],
+    ["makes an owner a member", owned(["alice"], ["bob", "group:developers", "carol"]), "carol", {}],
+    ["replaces the members", owned(["alice", "carol"], ["dan"]), "bob, group:developers", {}],
+    ["is an administrator who removes everybody", bare, "alice, carol, bob, group:developers", root],
+  ] as const) {
+    it(`says what to check if a user ${action}`, async () => {
+      const warning =
+        'access to namespace "team-a" can outlast this change: check the RoleBindings, service account tokens and ' +
+        `workloads that were created by or for ${names}`;
+      expect(await review(after, options)).to.deep.equal({ allowed: true, warnings: [warning] });
+    });
+  }
+
+  it("doesn't warn if a member becomes an owner, or if a member is added", async () => {
+    const after = owned(["carol", "bob", "alice"], ["group:developers", "dan"]);
+    expect(await review(after)).to.deep.equal({ allowed: true, warnings: [] });
+  });
+
+  it("doesn't warn if the removal is denied", async () => {
+    expect(await review(owned(["alice"], ["bob"]), bob)).to.deep.equal({ allowed: false, warnings: [] });
+  });
 });

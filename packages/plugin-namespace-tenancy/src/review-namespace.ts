@@ -22,6 +22,7 @@ import {
   type OwnedNamespace,
   REQUESTER,
 } from "./ownership.ts";
+import { listWebhooks } from "./state.ts";
 import { canOwn, EVERYBODY, formatNames, isController, isListed, quoteName, type User } from "./users.ts";
 
 /** The only tenancy fields that owners can change. */
@@ -64,12 +65,30 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
   const review = oldObject === null ? reviewCreation : reviewUpdateOrDeletion;
   let problems = isAdministrator ? annotationProblems : await review(request, context);
   if (problems.length === 0) problems = await recordApproval(write, context);
+  if (problems.length === 0) warnOfRemovedTenants(request, context);
   await denyUnlessSelf(problems, user, context);
+}
+
+/** Tells whoever removes an owner or a member, or makes an owner a member, that this revokes only our RoleBindings. */
+function warnOfRemovedTenants({ write: { object, oldObject }, name }: AnalyzedWrite, { warn }: Context): void {
+  if (object === null || oldObject === null) return;
+  const before = listTenants(oldObject);
+  const { owners, members } = listTenants(object);
+  const removed = new Set([
+    ...before.owners.filter((owner) => !owners.includes(owner)),
+    ...before.members.filter((member) => !owners.includes(member) && !members.includes(member)),
+  ]);
+  if (removed.size === 0) return;
+  // The names come last, because a long warning can be truncated.
+  warn(
+    `access to namespace ${quoteName(name)} can outlast this change: check the RoleBindings, service account tokens ` +
+      `and workloads that were created by or for ${formatNames([...removed])}`,
+  );
 }
 
 /** Returns the problems of a new namespace. If it's allowed, a tenant's namespace counts toward their limit. */
 async function reviewCreation(request: AnalyzedWrite, context: Context): Promise<Problem[]> {
-  const { write, name, tenancyFields, protectedFields, annotationProblems } = request;
+  const { write, name, tenancyFields, annotationProblems } = request;
   const { object, userInfo: user } = write;
   const { config } = context;
   if (object === null) return [];
@@ -100,9 +119,7 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
   const allowedFields = findAllowedFields(null, object, context);
   // OpenShift's provisioner sets the requester, although its prefix is protected.
   if (isProvisioner) allowedFields.push(toAnnotationPath(REQUESTER));
-  const keyProblems = isController(user, config)
-    ? []
-    : checkProtectedFields(user, name, protectedFields, allowedFields);
+  const keyProblems = isController(user, config) ? [] : checkProtectedFields(request, allowedFields, context);
   // Don't spread these into `push`, because a request can have enough protected keys to overflow the stack.
   const problems = [...annotationProblems, ...keyProblems];
   const otherOwners = owners.filter((owner) => !isListed(user, [owner]));
@@ -120,7 +137,7 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
 }
 
 async function reviewUpdateOrDeletion(request: AnalyzedWrite, context: Context): Promise<Problem[]> {
-  const { write, name, tenancyFields, protectedFields } = request;
+  const { write, name, tenancyFields } = request;
   const { config } = context;
   const { userInfo: user, object } = write;
   const before = write.oldObject as NamespaceObject;
@@ -158,7 +175,7 @@ async function reviewUpdateOrDeletion(request: AnalyzedWrite, context: Context):
   const allowedFields = isTenant ? findAllowedFields(before, object, context) : [];
   // Check protected fields in unowned namespaces too: a dangling owner reference gets the namespace garbage-collected,
   // and the Pod Security labels decide who can become root on a node.
-  const problems = isController(user, config) ? [] : checkProtectedFields(user, name, protectedFields, allowedFields);
+  const problems = isController(user, config) ? [] : checkProtectedFields(request, allowedFields, context);
   if (changedTenancyField === undefined) return problems;
   if (isMember) return [...problems, toOwnersOnlyProblem(user, ownership, "change its owners and members")];
   if (!isOwner) return [...problems, toAdminsOnlyProblem(user, name, changedTenancyField)];
@@ -199,15 +216,27 @@ function toAnnotationPath(annotation: string): string {
   return `metadata.annotations[${annotation}]`;
 }
 
-function checkProtectedFields(
-  user: User,
-  name: string,
-  fields: readonly string[],
-  allowedFields: readonly string[],
-): Problem[] {
-  return fields
+function checkProtectedFields(request: AnalyzedWrite, allowedFields: readonly string[], context: Context): Problem[] {
+  const { write, name, protectedFields } = request;
+  return protectedFields
     .filter((field) => !allowedFields.includes(field))
-    .map((field) => toFieldProblem(user, name, field, "this key is protected"));
+    .map((field) => toFieldProblem(write.userInfo, name, field, explainProtection(field, write, context)));
+}
+
+/** Returns why a field can't be changed, with the webhooks whose `namespaceSelector` depends on it. */
+function explainProtection(field: string, { object }: Write, { state }: Context): string {
+  const reason = "this key is protected";
+  const isField = (label: string) => field === `metadata.labels[${label}]`;
+  const unusable = state.unusableValues.find(
+    ({ label, value }) => isField(label) && object?.metadata?.labels?.[label] === value,
+  );
+  if (unusable !== undefined) {
+    const bypassed = formatNames(unusable.bypassedWebhooks);
+    return `${reason}, and although this value is in allowedValues, it would bypass webhook ${bypassed}`;
+  }
+  const webhooks = listWebhooks(state.labelRequirements.filter(({ key }) => isField(key)));
+  if (webhooks.length === 0) return reason;
+  return `${reason}, and is in the namespaceSelector of webhook ${formatNames(webhooks)}`;
 }
 
 function toMissingAnnotationProblem(name: string, annotation: string): Problem {
