@@ -41,6 +41,8 @@ export interface UnhealthyMember {
   readonly pod: string;
   /** Undefined if the member does not respond at all, or if its URL leads to another member. */
   readonly id?: string;
+  /** Set only for a voter that reports its status, but has no quorum. */
+  readonly clusterId?: string;
   /** Whether nothing is listening at the member's URL, as opposed to a busy member that timed out. */
   readonly isStopped?: boolean;
   readonly alarms?: readonly string[];
@@ -161,11 +163,13 @@ async function queryMember(
   { members: memberUrls }: ClusterConfig,
 ): Promise<Member> {
   let id: string | undefined;
+  let clusterId = "";
   let alarms: string[] = [];
   try {
     const client = await connecting;
     const status = await client.maintenance.status();
     id = status.header.member_id;
+    clusterId = status.header.cluster_id;
     alarms = parseAlarms(status.errors);
     if (status.isLearner) return { pod, id, problem: "is a learner" };
     const { kvs } = await client.kv.range({ key: RECORD_KEY });
@@ -180,7 +184,7 @@ async function queryMember(
       pod,
       client,
       id,
-      clusterId: status.header.cluster_id,
+      clusterId,
       leaderId: status.leader,
       term: Number(status.raftTerm),
       voters: members.filter(({ isLearner }) => !isLearner).map(({ ID }) => ID),
@@ -189,7 +193,7 @@ async function queryMember(
     };
   } catch (error) {
     const reason = describeError(error);
-    if (id !== undefined) return { pod, id, alarms, problem: `has no quorum (${reason})` };
+    if (id !== undefined) return { pod, id, clusterId, alarms, problem: `has no quorum (${reason})` };
     const { GRPCUnavailableError } = await importEtcd3();
     const isStopped = error instanceof GRPCUnavailableError && !isSentByEtcd(error);
     return { pod, isStopped, problem: `is not responding (${reason})` };

@@ -274,8 +274,33 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     );
   });
 
-  it("denies a deletion if the members belong to different etcd clusters", async () => {
-    const members = [healthy("etcd-0", { clusterId: "2" }), healthy("etcd-1"), healthy("etcd-2")];
-    expect(await getDenial("etcd-1", members)).to.include("different cluster ids (etcd-0 2, etcd");
+  const alone = { leaderId: "etcd-2", voters: ["etcd-2"] };
+  const ownClusters = {
+    "another cluster id": { ...alone, clusterId: "2", term: 2 },
+    "another cluster id and the highest term": { ...alone, clusterId: "2", term: 9 },
+    "the same cluster id": { ...alone, term: 2 },
+    "the same cluster id and the highest term": { ...alone, term: 9 },
+  };
+  for (const [what, view] of Object.entries(ownClusters)) {
+    it(`names a member that has formed its own cluster with ${what}, and shows how to delete its Pod`, async () => {
+      const members = [healthy("etcd-0"), healthy("etcd-1"), healthy("etcd-2", view)];
+      for (const name of getNames(3)) {
+        expect(await getDenial(name, members), name)
+          .to.include("separate etcd clusters: [etcd-0, etcd-1] and [etcd-2]. Waiting won't fix this.")
+          .and.include("kubectl annotate pod etcd-2 --namespace etcd ")
+          .and.not.include("Wait until");
+      }
+    });
+  }
+
+  it("doesn't take a member's own cluster for a quorum, or guess which of two clusters is the right one", async () => {
+    const members = [
+      { pod: "etcd-0", problem: "is not responding" },
+      { pod: "etcd-1", id: "etcd-1", clusterId: "1", problem: "has no quorum" },
+      healthy("etcd-2", { ...alone, clusterId: "2" }),
+    ];
+    expect(await getDenial("etcd-1", members))
+      .to.include("separate etcd clusters: [etcd-1] and [etcd-2].")
+      .and.include("To delete it anyway, which can stop etcd: kubectl annotate pod etcd-1 ");
   });
 });

@@ -82,10 +82,8 @@ export async function reviewDeletion(deletion: Deletion): Promise<Verdict> {
     if (hasTerminated(pod, target)) return {};
     return { denial: `may be needed, because no member is serving reads. ${advice}` };
   }
-  if (responsive.some(({ clusterId }) => clusterId !== latest.clusterId)) {
-    const ids = responsive.map((member) => `${member.pod} ${member.clusterId}`).join(", ");
-    return { denial: `may be needed: the members have different cluster ids (${ids}). ${advice}` };
-  }
+  const clusters = groupByCluster(members);
+  if (clusters.length > 1) return { denial: formatSplitDenial(pod, clusters) };
 
   const { leaderId, voters } = latest;
   const healthy = responsive.filter((member) => !problems.has(member.pod));
@@ -166,6 +164,36 @@ function assessHealth(members: readonly Member[], pods: readonly Pod[]): Cluster
   return { responsive, latest, problems, alarms };
 }
 
+/** Returns the Pod names of each etcd cluster that the members report, starting with the largest. */
+function groupByCluster(members: readonly Member[]): string[][] {
+  const clusters = new Map<string, string[]>();
+  for (const member of members) {
+    if (member.clusterId === undefined) continue;
+    // `--force-new-cluster` keeps the cluster id, so a member that lists no other voter is a cluster by itself.
+    const isAlone = "voters" in member && member.voters.length === 1;
+    const key = isAlone ? `${member.clusterId}/${member.id}` : member.clusterId;
+    clusters.set(key, [...(clusters.get(key) ?? []), member.pod]);
+  }
+  return [...clusters.values()].sort((a, b) => b.length - a.length);
+}
+
+/** Describes members that form separate clusters. If one is the largest, suggests deleting a Pod outside it. */
+function formatSplitDenial(pod: Pod, clusters: readonly (readonly string[])[]): string {
+  const [largest = [], ...others] = clusters;
+  const list = clusters.map((names) => `[${names.join(", ")}]`).join(" and ");
+  const problem = `may be needed, because the members form separate etcd clusters: ${list}. Waiting won't fix this.`;
+  const remedy = "with an empty data directory and --initial-cluster-state=existing";
+  if (others[0]?.length === largest.length) {
+    return `${problem} Choose one cluster, and add the other members to it ${remedy}. ${formatOverrideHint(pod)}`;
+  }
+  const oddPods = others.flat();
+  const [name = ""] = oddPods.includes(pod.name) ? [pod.name] : oddPods;
+  return (
+    `${problem} If the first cluster has your data, add ${oddPods.join(", ")} to it again ${remedy}. ` +
+    `To delete Pod ${name}, first run: ${formatOverrideCommand({ ...pod, name })}`
+  );
+}
+
 /** Describes what is wrong with the cluster, and what the user can do about it. */
 function formatAdvice({ latest, problems, alarms }: ClusterHealth, memberCount: number): string {
   const distinctProblems = [...new Set(problems.values())];
@@ -185,9 +213,12 @@ function formatAdvice({ latest, problems, alarms }: ClusterHealth, memberCount: 
   return sentences.join(" ");
 }
 
-function formatOverrideHint({ name, namespace }: Pod): string {
-  const command = `kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS_ANNOTATION}=<reason>'`;
-  return `To delete it anyway, which can stop etcd: ${command}, then try again.`;
+function formatOverrideHint(pod: Pod): string {
+  return `To delete it anyway, which can stop etcd: ${formatOverrideCommand(pod)}, then try again.`;
+}
+
+function formatOverrideCommand({ name, namespace }: Pod): string {
+  return `kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS_ANNOTATION}=<reason>'`;
 }
 
 /**
