@@ -55,6 +55,18 @@ PluginTester.run(plugin, {
       request: creates(pod(), { namespace: "team-a" }),
       object: pod({ resources: { requests: { cpu: "2" }, limits: { cpu: "4" } } }),
     },
+    ...[
+      ["team-*-prod", "team-a*"],
+      ["*-prod", "te*"],
+      ["team-a*-prod", "team-*-prod"],
+      ["team-*", "*-prod"],
+      ["team-a-prod", "team-a-prod*"],
+    ].map(([winner = "", loser = ""]) => ({
+      name: `a Pod with the defaults of ${winner} instead of ${loser}`,
+      config: { namespaces: { [winner]: { requests: { cpu: "2" } }, [loser]: { requests: { cpu: "1" } } } },
+      request: creates(pod(), { namespace: "team-a-prod" }),
+      object: pod({ resources: { requests: { cpu: "2" } } }),
+    })),
   ],
   rejectsConfig: [
     {

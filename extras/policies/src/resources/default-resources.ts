@@ -1,6 +1,8 @@
 import { definePlugin, findQuantityIssues, matchesGlob, parseQuantity } from "@gatewright/core";
 import { QUANTITIES } from "./schemas.ts";
 
+const countLiterals = (pattern: string) => pattern.replaceAll("*", "").length;
+
 export default definePlugin({
   name: "default-resources",
   description: "Containers without requests and limits get their namespace's defaults",
@@ -10,7 +12,7 @@ export default definePlugin({
     required: ["namespaces"],
     properties: {
       namespaces: {
-        description: "`requests` and `limits` by namespace. `*` sets the missing ones.",
+        description: "`requests` and `limits` by namespace name or pattern. The most specific match wins.",
         type: "object",
         propertyNames: {
           pattern: "^[a-z0-9*]([a-z0-9*-]{0,61}[a-z0-9*])?$",
@@ -37,9 +39,10 @@ export default definePlugin({
       // Skip Pods with Pod-level resources, which container defaults could exceed.
       if (spec.resources !== undefined) return;
       const patterns = Object.keys(namespaces).filter((pattern) => matchesGlob(pattern, namespace));
-      // Later entries win: `b*` overrides `*` because `*` sorts before every character of a name, and the exact name
-      // comes last. The merge is shallow, so an entry's `requests` or `limits` replace those of `*` as a whole.
-      const defaults = [...patterns.toSorted(), namespace].map((key) => namespaces[key]);
+      // Later entries win, and the exact name comes last. The order of the keys doesn't count, because tools that
+      // generate YAML often sort them. The merge is shallow, so `requests` and `limits` are each replaced as a whole.
+      const ordered = patterns.toSorted().toSorted((a, b) => countLiterals(a) - countLiterals(b));
+      const defaults = [...ordered, namespace].map((key) => namespaces[key]);
       const { requests = {}, limits = {} } = Object.assign({}, ...defaults) as (typeof namespaces)[string];
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
         const resources = (container.resources ??= {});
