@@ -7,6 +7,10 @@ note: |
 
   If a budget selects several workloads, their replicas are counted together. The policy ignores budgets that let a lone
   Pod be evicted, such as `maxUnavailable: 1`, and selectors longer than 10,000 characters.
+
+  **The policy only checks workloads with exactly one replica.** For a workload with two or more, it allows a budget
+  that blocks every drain, such as `maxUnavailable: 0`, `minAvailable: 100%`, or a `minAvailable` that equals the number
+  of replicas. To find these budgets, run `kubectl get pdb --all-namespaces` and look for 0 under `ALLOWED DISRUPTIONS`.
 existing:
   - apiVersion: policy/v1
     kind: PodDisruptionBudget

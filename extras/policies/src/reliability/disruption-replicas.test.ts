@@ -71,6 +71,10 @@ PluginTester.run(plugin, {
     },
     { name: "a budget in another namespace", request: creates(workload("search", 1)) },
     { name: "a budget for two replicas", request: creates(budget("db")) },
+    ...[{ maxUnavailable: 0 }, { minAvailable: "100%" }, { minAvailable: 2 }].map((limit) => ({
+      name: `a budget for two replicas that blocks all evictions with ${JSON.stringify(limit)}, as its page says`,
+      request: creates(budget("db", "shop", limit)),
+    })),
     {
       name: "a budget for a new workload, with a warning",
       request: creates(budget("new")),
