@@ -69,7 +69,7 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
   await denyUnlessSelf(problems, user, context);
 }
 
-/** Tells whoever removes an owner or a member, or makes an owner a member, that this revokes only our RoleBindings. */
+/** Warns that removing an owner or a member, or making an owner a member, revokes only our RoleBindings. */
 function warnOfRemovedTenants({ write: { object, oldObject }, name }: AnalyzedWrite, { warn }: Context): void {
   if (object === null || oldObject === null) return;
   const before = listTenants(oldObject);
