@@ -76,7 +76,9 @@ describe("freezeMutated", () => {
   circle.self = circle;
 
   const values: Record<string, [value: unknown, message: RegExp]> = {
-    "a class instance": [new Quantity(), /^\/spec\/extra\/x .*instance of Quantity/],
+    "a class instance": [new Quantity(), /^\/spec\/extra\/x .*instance of Quantity.*: use a plain object/],
+    "a Date": [new Date(0), /instance of Date.*: use toISOString\(\)$/],
+    "a Set": [new Set(["a"]), /instance of Set.*: convert it to an array/],
     NaN: [NaN, /^\/spec\/extra\/x was set to NaN/],
     "a function": [{ toJSON: () => 1 }, /^\/spec\/extra\/x\/toJSON .*function/],
     "a bigint": [1n, /bigint/],
@@ -89,7 +91,7 @@ describe("freezeMutated", () => {
     // fast-json-patch finds no difference here, so the patch alone wouldn't reveal the missing await.
     "a promise in place of an empty object": [
       (copy) => (copy.spec.extra = Promise.resolve() as never),
-      /^\/spec\/extra .*Promise/,
+      /^\/spec\/extra .*Promise.*: await it$/,
     ],
     "an array hole created by setting length": [
       (copy) => (copy.spec.containers.length = 3),

@@ -78,7 +78,7 @@ function visitArray(array: unknown[], original: unknown[], walk: Walk): unknown[
 }
 
 function visitObject(object: Container, original: Container, walk: Walk): Container {
-  if (!isPlain(object)) throw createNotJsonError(walk.path, `an instance of ${object.constructor?.name ?? "a class"}`);
+  if (!isPlain(object)) throw createInstanceError(walk.path, object);
   // Most objects are unchanged, so nothing is allocated until there is a difference.
   let changes: Map<string, unknown> | undefined;
   let definedCount = 0;
@@ -140,7 +140,16 @@ function expectJsonPrimitive(value: unknown, path: Path): unknown {
   throw createNotJsonError(path, typeof value === "number" ? String(value) : typeof value);
 }
 
-function createNotJsonError(path: Path, description: string): GatewrightError {
+function createInstanceError(path: Path, instance: object): GatewrightError {
+  let advice = "use a plain object, such as an object literal or JSON.parse(JSON.stringify(value))";
+  if (instance instanceof Promise) advice = "await it";
+  if (instance instanceof Date) advice = "use toISOString()";
+  // `JSON.stringify` would silently turn a Map or a Set into `{}`.
+  if (Symbol.iterator in instance) advice = "convert it to an array, a string or a plain object";
+  return createNotJsonError(path, `an instance of ${instance.constructor?.name ?? "a class"}`, advice);
+}
+
+function createNotJsonError(path: Path, description: string, advice?: string): GatewrightError {
   const message = `${toJsonPointer(...path)} was set to ${description}, which JSON does not support`;
-  return new GatewrightError("GW_PATCH_NOT_JSON", message);
+  return new GatewrightError("GW_PATCH_NOT_JSON", advice === undefined ? message : `${message}: ${advice}`);
 }
