@@ -556,12 +556,18 @@ importers:
       '@gatewright/kubernetes-types':
         specifier: workspace:*
         version: link:../kubernetes-types
+      '@gatewright/server':
+        specifier: workspace:*
+        version: link:../server
       '@gatewright/simulator':
         specifier: workspace:*
         version: link:../simulator
       fast-json-patch:
         specifier: ^3.1.1
         version: 3.1.1
+      typescript:
+        specifier: '>=5.4'
+        version: 7.0.2
     devDependencies:
       vitest:
         specifier: 5.1.1

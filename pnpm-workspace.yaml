@@ -24,6 +24,9 @@ allowBuilds:
 # `engines` with the Node that only starts the installation, and warns for each package on Node 20.
 nodeVersion: 24.24.0
 
+# `testing` depends on `server`, whose own tests use `testing`. The published packages have no cycle.
+ignoreWorkspaceCycles: true
+
 linkWorkspacePackages: true
 # One copy of each workspace package, linked: a built `dist` is seen at once.
 injectWorkspacePackages: false

@@ -1,6 +1,5 @@
 import { join } from "node:path";
-import { createServer, type Server } from "@gatewright/core";
-import { type ControlPlane, registerServer, startControlPlane } from "@gatewright/testing/control-plane";
+import { type ControlPlane, startControlPlane, startTestServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import config from "../gatewright.config.ts";
 
@@ -8,21 +7,12 @@ const path = (version: string) => `/apis/backup.example.com/${version}/namespace
 
 describe("the operator's webhooks on a real API server", () => {
   let plane: ControlPlane;
-  let server: Server;
   before(async () => {
     plane = await startControlPlane({ controllerManager: false });
     await plane.kubectl(["apply", "-f", join(import.meta.dirname, "../crd.yaml")]);
-    await plane.kubectl(["wait", "--for=condition=Established", "crd/backupplans.backup.example.com"]);
-    const { webhooks, conversions = [] } = config;
-    const tls = { development: { folder: join(plane.dir, "webhooks") } };
-    const shutdown = { gracePeriodSeconds: 0 };
-    server = await createServer({ webhooks, conversions, tls, shutdown, host: "127.0.0.1", port: 0, log: "warn" });
-    await registerServer(plane, server);
+    await startTestServer(plane, config);
   });
-  after(async () => {
-    await server?.close();
-    await plane?.stop();
-  });
+  after(() => plane?.stop());
 
   const create = (version: string, name: string, spec: object | undefined) => {
     const body = { apiVersion: `backup.example.com/${version}`, kind: "BackupPlan", metadata: { name }, spec };

@@ -8,10 +8,9 @@ import type {
   TlsOptions,
 } from "@gatewright/core";
 import type { RegisterWebhooksOptions } from "@gatewright/kubernetes";
+import { DEFAULT_NAME } from "./identity.ts";
 import type { ConfigFile } from "./schema.ts";
 
-/** The default of `deployment.name`. */
-const DEFAULT_NAME = "gatewright";
 /** Folder of the cert-manager certificate in the server's container, as in the output of `gatewright manifests`. */
 const TLS_MOUNT_PATH = "/etc/gatewright/tls";
 

@@ -8,4 +8,4 @@ export type { Environment } from "../config/parse-yaml.ts";
 export { type FileRegistration, getNamespaceSelectors } from "../config/to-server-options.ts";
 export type { FindTranspiler } from "../loader/import-config.ts";
 export { inspectConfigFile, readUncheckedConfig } from "../loader/load-config-file.ts";
-export type { InspectedConfigFile, InspectOptions } from "../loader/parse-config.ts";
+export { type InspectedConfigFile, type InspectOptions, inspectDefinedConfig } from "../loader/parse-config.ts";

@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+export { DEFAULT_NAME, getDefaultNamespace, getServerIdentity, type ServerIdentity } from "../config/identity.ts";
 export { getInstallAdvice } from "../plugins/install-advice.ts";
 export { CommandError, type ExitCode, exitCodes, formatError, getExitCode } from "../program/errors.ts";
 export { exitAfterOutput } from "../program/exit-after-output.ts";

@@ -13,7 +13,7 @@ import {
 import { importConversions } from "../plugins/import-conversions.ts";
 import { importPlugin } from "../plugins/import-plugin.ts";
 import { type LoadPlugin, loadFileWebhooks } from "../plugins/load-plugins.ts";
-import type { CodeOptions } from "./define-config.ts";
+import { type CodeOptions, type Declaration, getDeclaration } from "./define-config.ts";
 import { type FindTranspiler, importConfig } from "./import-config.ts";
 
 /** The pointers of the options that only a configuration module can have. */
@@ -86,7 +86,29 @@ export async function inspectModule(
   fileName: string,
   { skip = [], findTranspiler }: InspectOptions = {},
 ): Promise<InspectedConfigFile> {
-  const { file, plugins, code } = await importConfig(fileName, findTranspiler);
+  return inspectDeclaration(fileName, await importConfig(fileName, findTranspiler), skip);
+}
+
+/**
+ * Checks the result of `defineConfig` like `inspectConfigFile`, for a caller that has already imported it.
+ *
+ * @throws ConfigurationError listing all issues
+ * @internal
+ */
+export async function inspectDefinedConfig(config: ServerOptions): Promise<InspectedConfigFile> {
+  const declaration = getDeclaration(config);
+  if (declaration !== undefined) return inspectDeclaration("gatewright.config.ts", declaration, []);
+  const message =
+    "the configuration is not the result of defineConfig(): pass that result without copying it, " +
+    "or the path of the configuration file";
+  throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }]);
+}
+
+function inspectDeclaration(
+  fileName: string,
+  { file, plugins, code }: Declaration,
+  skip: readonly string[],
+): Promise<InspectedConfigFile> {
   const load: LoadPlugin = async (_name, _config, pointer) => plugins.get(pointer) as Plugin;
   return inspectConfig(fileName, { text: undefined, value: file, load, code, locate: (issue) => issue }, skip);
 }

@@ -75,8 +75,8 @@ export interface ControlPlane extends AsyncDisposable {
     start(): Promise<void>;
   };
   /**
-   * Stops all processes with SIGTERM, escalating to SIGKILL within 5 seconds, and removes the temporary directory.
-   * Repeated calls return the same promise.
+   * Closes the servers from `startTestServer`, stops all processes with SIGTERM, escalating to SIGKILL within 5
+   * seconds, and removes the temporary directory. Repeated calls return the same promise.
    */
   stop(): Promise<void>;
 }

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import type { ConversionEndpoint, Server } from "@gatewright/core";
 import type { Phase } from "@gatewright/core/config";
 import {
@@ -54,30 +55,35 @@ export async function installWebhooks(plane: Plane, registration: WebhookRegistr
   const token = randomUUID();
   if (clientConfig.service) await applyLocalhostService(plane, clientConfig.service);
 
-  const changes: ExpectedChange[] = [];
-  for (const phase of PHASES) {
-    const configuration = createWebhookConfiguration(phase, name, token, registration);
-    if (configuration) {
-      await applyObject(plane, getConfigurationsPath(phase), configuration);
-      changes.push({ phase, token, isActive: true });
-    } else {
-      // This phase has no webhooks, so remove what an earlier registration may have left.
-      const replacedToken = await removeConfiguration(plane, phase, name);
-      if (replacedToken) changes.push({ phase, token: replacedToken, isActive: false });
+  const unregister = async () => {
+    const removals: ExpectedChange[] = [];
+    for (const phase of PHASES) {
+      const removedToken = await removeConfiguration(plane, phase, name, token);
+      if (removedToken) removals.push({ phase, token, isActive: false });
     }
-  }
-  await waitForChanges(plane, name, changes, timeoutMs);
-
-  return {
-    async unregister() {
-      const removals: ExpectedChange[] = [];
-      for (const phase of PHASES) {
-        const removedToken = await removeConfiguration(plane, phase, name, token);
-        if (removedToken) removals.push({ phase, token, isActive: false });
-      }
-      await waitForChanges(plane, name, removals, timeoutMs);
-    },
+    await waitForChanges(plane, name, removals, timeoutMs);
   };
+
+  try {
+    const changes: ExpectedChange[] = [];
+    for (const phase of PHASES) {
+      const configuration = createWebhookConfiguration(phase, name, token, registration);
+      if (configuration) {
+        await applyObject(plane, getConfigurationsPath(phase), configuration);
+        changes.push({ phase, token, isActive: true });
+      } else {
+        // This phase has no webhooks, so remove what an earlier registration may have left.
+        const replacedToken = await removeConfiguration(plane, phase, name);
+        if (replacedToken) changes.push({ phase, token: replacedToken, isActive: false });
+      }
+    }
+    await waitForChanges(plane, name, changes, timeoutMs);
+  } catch (error) {
+    // The caller gets no `unregister`, so don't leave the mutating webhooks behind if the validating ones are rejected.
+    await unregister().catch(() => {});
+    throw error;
+  }
+  return { unregister };
 }
 
 /** Waits until changed webhook configurations take effect in the API server, or lose their effect. */
@@ -161,7 +167,8 @@ export interface ServerRegistration extends Omit<WebhookRegistration, "webhooks"
 
 /**
  * Registers a running Gatewright server's webhooks with a test control plane and waits until they're active. Uses the
- * same settings and exclusions as in production, and replaces any registration with the same name.
+ * same settings and exclusions as in production, and replaces any registration with the same name. To start and
+ * register a project's configuration in one call, use `startTestServer`.
  *
  * Also configures the server's conversions in their CustomResourceDefinitions. `unregister` doesn't revert that.
  *
@@ -186,16 +193,17 @@ export async function registerServer(
   });
   const { name = DEFAULT_NAME } = options;
   for (const endpoint of server.conversions ?? []) {
-    await registerConversion(plane, endpoint, { name, installation: `testing/${name}`, clientConfig, caBundle });
+    await registerConversion(plane, endpoint, { name, clientConfig, caBundle });
   }
   return registered;
 }
 
-async function registerConversion(
+/** Configures a conversion webhook in its CustomResourceDefinition, and returns a function that reverts this. */
+export async function registerConversion(
   plane: Plane,
   endpoint: ConversionEndpoint,
-  options: ConversionOptions,
-): Promise<void> {
+  options: Omit<ConversionOptions, "installation">,
+): Promise<() => Promise<void>> {
   const path = `/apis/${CRDS}/${endpoint.crd}`;
   const existing = await plane.request(path);
   if (existing.status === 404) {
@@ -204,9 +212,20 @@ async function registerConversion(
   const mismatch = findCrdMismatch(expectSuccess(existing, endpoint.crd), endpoint);
   if (mismatch !== undefined) throw new Error(mismatch);
   // Replace the whole `conversion`: the CRD may name the production Service, which is invalid together with a URL.
-  const body = [{ op: "add", path: "/spec/conversion", value: toConversionPatch(endpoint, options).spec?.conversion }];
-  expectSuccess(await plane.request(path, { method: "PATCH", contentType: "application/json-patch+json", body }), path);
-  await delay(CRD_LOADING_MS);
+  const setConversion = async (value: unknown) => {
+    const body = [{ op: "add", path: "/spec/conversion", value }];
+    const contentType = "application/json-patch+json";
+    const { spec } = expectSuccess(await plane.request(path, { method: "PATCH", contentType, body }), path);
+    await delay(CRD_LOADING_MS);
+    return spec.conversion as unknown;
+  };
+  const { spec } = toConversionPatch(endpoint, { ...options, installation: `testing/${options.name}` });
+  const registered = await setConversion(spec?.conversion);
+  return async () => {
+    // The test may have deleted the CRD, or registered another server.
+    const current: unknown = (await plane.request(path)).body?.spec?.conversion;
+    if (isDeepStrictEqual(current, registered)) await setConversion(existing.body.spec.conversion);
+  };
 }
 
 async function readDevelopmentCa(caFile: string | undefined): Promise<string> {

@@ -27,6 +27,14 @@ const NO_CONTROLLERS =
   "kube-controller-manager is missing: workloads get no Pods, quotas get no status, the admin, edit and view roles " +
   "are empty, and nothing creates default ServiceAccounts or cleans up after deletions";
 
+/** The functions that each control plane's `stop` calls first, keyed by its directory. */
+const stopHooks = new Map<string, (() => Promise<void>)[]>();
+
+/** Makes `plane.stop()` call a function while the API server is still running. `stop` ignores its errors. */
+export function runBeforeStop({ dir }: ControlPlane, hook: () => Promise<void>): void {
+  stopHooks.set(dir, [hook, ...(stopHooks.get(dir) ?? [])]);
+}
+
 /**
  * Starts a real Kubernetes control plane locally: etcd, kube-apiserver and kube-controller-manager. This takes a few
  * seconds, or longer if `findControlPlane` has to download the binaries first. The control plane stops when this
@@ -52,6 +60,8 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
   let manager: Child | undefined;
 
   const stopComponentsAndCleanUp = async () => {
+    for (const hook of stopHooks.get(dir) ?? []) await hook().catch(() => {});
+    stopHooks.delete(dir);
     await kubectl.stop();
     await manager?.stop(STOP_GRACE_MS);
     await apiServer?.stop();

@@ -1,41 +1,19 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
-import { DEFAULT_CONFIG, findConfig } from "@gatewright/server/program";
+import { DEFAULT_CONFIG, DEFAULT_NAME, findConfig, getDefaultNamespace } from "@gatewright/server/program";
 import type { Command } from "commander";
 import { type ShowProgress, withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { readServerNames, type ServerNames } from "./server-names.ts";
 
-/** The default of `deployment.name` in the configuration file. */
-export const DEFAULT_NAME = "gatewright";
-
-/**
- * Returns the default of `deployment.namespace`. Each installation gets its own, because deleting an installation's
- * manifests also deletes its Namespace.
- */
-export function getDefaultNamespace(name: string = DEFAULT_NAME): string {
-  return `${name}-system`;
-}
+export { DEFAULT_NAME, getDefaultNamespace, getServerIdentity, type ServerIdentity } from "@gatewright/server/program";
 
 /** The default of `port` in @gatewright/core. */
 export const DEFAULT_PORT = 8443;
 
 /** The default port of @gatewright/inspector. */
 export const DEFAULT_INSPECTOR_PORT = 8400;
-
-/** The name, namespace and ServiceAccount user of an installed server. */
-export interface ServerIdentity {
-  readonly name: string;
-  readonly namespace: string;
-  readonly username: string;
-}
-
-/** Returns the identity that `gatewright manifests` gives the server of a configuration file. */
-export function getServerIdentity({ deployment }: Pick<ServerNames, "deployment">): ServerIdentity {
-  const { name = DEFAULT_NAME, namespace = getDefaultNamespace(name) } = deployment ?? {};
-  return { name, namespace, username: `system:serviceaccount:${namespace}:${name}` };
-}
 
 export interface ClusterOptions {
   readonly kubeconfig?: string;

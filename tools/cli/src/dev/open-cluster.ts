@@ -67,7 +67,7 @@ export async function startLocalCluster(
   folder: string,
   { sample = [], reset = false }: DevOptions,
 ): Promise<DevCluster> {
-  const { findControlPlane, startControlPlane } = await importControlPlane();
+  const { findControlPlane, setUpServiceAccount, startControlPlane } = await importControlPlane();
   const kubeconfig = join(folder, "kubeconfig");
   await assertNotRunning(terminal, kubeconfig);
   const etcdFolder = join(folder, "etcd");
@@ -86,13 +86,17 @@ export async function startLocalCluster(
     throw new CommandError(`${error.message}\n${advice}`, exitCodes.rejected);
   });
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
-  // This module imports @gatewright/testing, so it must be loaded lazily too.
-  const { setUpServiceAccount } = await import("./service-account.ts");
   const connection = await openCluster(terminal, { kubeconfig });
   return {
     connection,
     options: { kubeconfig },
-    prepare: async (server) => ({ kubeconfig: await setUpServiceAccount(plane, connection, server) }),
+    prepare: async (server) => ({
+      kubeconfig: await setUpServiceAccount(plane, server).catch((cause: Error) => {
+        throw new Error(`${cause.message}\nIf one of your plugins denied the request, restart gatewright dev.`, {
+          cause,
+        });
+      }),
+    }),
     name: BASE_NAME,
     host: "127.0.0.1",
     isLocal: true,

@@ -1,0 +1,217 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { defineConversion, definePlugin } from "@gatewright/core";
+import { type Config, defineConfig } from "@gatewright/server";
+import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { waitUntil } from "../binaries/wait-until.ts";
+import type { ControlPlane } from "./control-plane.ts";
+import { startControlPlane } from "./start-control-plane.ts";
+import { startTestServer } from "./start-test-server.ts";
+import { getConfigurationsPath } from "./webhook-configuration.ts";
+
+const CRD = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/widgets.example.com";
+const on = { "v1/configmaps": ["CREATE"] } as const;
+
+const widgets = defineConversion({
+  resource: "example.com/widgets",
+  kind: "Widget",
+  hub: "v1",
+  versions: {
+    v2: {
+      toHub: (widget) => ({ ...widget, spec: { version: 1 } }),
+      fromHub: (widget) => ({ ...widget, spec: { version: 2 } }),
+    },
+  },
+});
+
+const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+const crd = {
+  apiVersion: "apiextensions.k8s.io/v1",
+  kind: "CustomResourceDefinition",
+  metadata: { name: "widgets.example.com" },
+  spec: {
+    group: "example.com",
+    names: { kind: "Widget", plural: "widgets" },
+    scope: "Cluster",
+    versions: ["v1", "v2"].map((name) => ({ name, served: true, storage: name === "v1", schema })),
+    conversion: {
+      strategy: "Webhook",
+      webhook: { conversionReviewVersions: ["v1"], clientConfig: { service: { namespace: "prod", name: "prod" } } },
+    },
+  },
+};
+
+describe("startTestServer(plane, config)", () => {
+  const createFolder = useConfigFolders();
+  let plane: ControlPlane;
+  let openPlugins = 0;
+  before(async () => {
+    plane = await startControlPlane({ controllerManager: false });
+    await plane.kubectl(["apply", "-f", "-"], { input: crd });
+  });
+  after(() => plane?.stop());
+
+  /** Creates a plugin that denies each ConfigMap with the identity of the server. */
+  const whoAmI = (ready = () => true) =>
+    definePlugin({
+      name: "who-am-i",
+      reads: { "v1/namespaces": () => true },
+      setup: () => void openPlugins++,
+      close: () => void openPlugins--,
+      ready,
+      mutate: { on, handle() {} },
+      validate: {
+        on,
+        handle: async (_, { cluster, deny }) => deny(`${await cluster.username()} ${cluster.namespace}`),
+      },
+    })();
+  const configure = (settings: Partial<Config> = {}, plugin = whoAmI()) =>
+    defineConfig({ webhooks: { "a.example.com": { plugins: [plugin] } }, deployment: { name: "shop" }, ...settings });
+  const createConfigMap = (namespace = "default") =>
+    plane.request(`/api/v1/namespaces/${namespace}/configmaps?dryRun=All`, { body: { metadata: { name: "a" } } });
+  const getError = (starting: Promise<unknown>) => starting.then(() => expect.fail("it started"), String);
+
+  async function expectNothingLeft(): Promise<void> {
+    for (const phase of ["mutate", "validate"] as const) {
+      expect((await plane.request(getConfigurationsPath(phase))).body.items).to.deep.equal([]);
+    }
+    expect((await plane.request(CRD)).body.spec.conversion.webhook.clientConfig).to.have.keys("service");
+    expect(openPlugins).to.equal(0);
+  }
+
+  it("runs the plugins with the identity from deployment, and excludes that namespace, until close()", async () => {
+    const server = await startTestServer(plane, configure());
+    expect((await createConfigMap()).body.message).to.include("system:serviceaccount:shop-system:shop shop-system");
+    expect((await createConfigMap("shop-system")).status).to.equal(201);
+    await server.close();
+    expect((await createConfigMap()).status).to.equal(201);
+    await expectNothingLeft();
+  });
+
+  it("replaces the settings that only work in production", async () => {
+    await using occupied = createServer().listen(0, "127.0.0.1");
+    await once(occupied, "listening");
+    const { port } = occupied.address() as AddressInfo;
+    const config = configure({
+      port,
+      host: "192.0.2.1",
+      metrics: { port },
+      inspector: { port },
+      tls: { files: { cert: "/missing/tls.crt", key: "/missing/tls.key" } },
+      clientCertificates: { ca: plane.ca },
+      cluster: { kubeconfig: "/missing/kubeconfig" },
+      registration: { url: "https://webhooks.example.com" },
+      leaderElection: { namespace: "missing" },
+      shutdown: { gracePeriodSeconds: 900 },
+      events: true,
+      deployment: { name: "shop", namespace: "policies" },
+    });
+    const server = await startTestServer(plane, config);
+    expect((await createConfigMap()).body.message).to.include("system:serviceaccount:policies:shop policies");
+    expect((await fetch(`http://127.0.0.1:${server.metricsPort}/metrics`, { method: "HEAD" })).status).to.equal(200);
+    await server.close();
+  });
+
+  it("starts a YAML file by its path or URL, next to another installation", async () => {
+    const toYaml = (name: string) => `
+      deployment: { name: ${name} }
+      webhooks: { ${name}.example.com: { plugins: [{ plugin: ./warn.mjs }] } }`;
+    const folder = await createFolder({
+      "a.yaml": toYaml("a"),
+      "b.yaml": toYaml("b"),
+      "warn.mjs": `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+        const handle = (_, { cluster, warn }) => warn(cluster.namespace);
+        const reads = { "v1/secrets": { cache: false } };
+        export default definePlugin({ name: "warn", reads, validate: { on: ${JSON.stringify(on)}, handle } });`,
+    });
+    const first = await startTestServer(plane, join(folder, "a.yaml"));
+    const second = await startTestServer(plane, pathToFileURL(join(folder, "b.yaml")));
+    const { stderr } = await plane.kubectl(["create", "configmap", "a", "--dry-run=server"]);
+    expect(stderr).to.include("a-system").and.include("b-system");
+    await Promise.all([first.close(), second.close()]);
+    await expectNothingLeft();
+  });
+
+  it("registers a conversion before it waits for a cache that needs it", async () => {
+    const first = await startTestServer(plane, configure({ webhooks: {}, conversions: [widgets] }));
+    const body = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "a" }, spec: { version: 1 } };
+    expect((await plane.request("/apis/example.com/v1/widgets", { body })).status).to.equal(201);
+    await first.close();
+    await expectNothingLeft();
+
+    const reader = definePlugin({
+      name: "reader",
+      reads: { "example.com/v2/widgets": ({ spec }) => spec },
+      validate: {
+        on,
+        handle: async (_, { cluster, deny }) => deny(JSON.stringify(await cluster.list("example.com/v2/widgets"))),
+      },
+    });
+    const second = await startTestServer(plane, configure({ conversions: [widgets], log: "silent" }, reader()), {
+      timeoutMs: 120_000,
+    });
+    expect((await createConfigMap()).body.message).to.include('[{"version":2}]');
+    await second.close();
+  });
+
+  it("registers no webhook until the plugins are ready", async () => {
+    let checks = 0;
+    let isReady = false;
+    const ready = () => ++checks > 0 && isReady;
+    const starting = startTestServer(plane, configure({}, whoAmI(ready)));
+    await waitUntil(() => checks >= 5, { what: "five readiness checks" });
+    expect((await createConfigMap()).status).to.equal(201);
+    isReady = true;
+    const server = await starting;
+    expect((await createConfigMap()).status).to.equal(403);
+    await server.close();
+  });
+
+  it("names a plugin that never becomes ready, and cleans up", async () => {
+    const plugin = whoAmI(() => false);
+    const error = await getError(
+      startTestServer(plane, configure({ conversions: [widgets] }, plugin), { timeoutMs: 3_000 }),
+    );
+    expect(error).to.include("not ready: plugin who-am-i");
+    await expectNothingLeft();
+  });
+
+  it("cleans up if the CRD of a later conversion is missing", async () => {
+    const conversions = [widgets, { ...widgets, resource: "example.com/gadgets", kind: "Gadget" }];
+    const error = await getError(startTestServer(plane, configure({ conversions })));
+    expect(error).to.include("gadgets.example.com does not exist: apply it first");
+    await expectNothingLeft();
+  });
+
+  it("removes the mutating webhooks if the API server rejects the validating ones", async () => {
+    const mutator = definePlugin({ name: "mutator", mutate: { on, handle() {} } });
+    const validator = definePlugin({ name: "validator", validate: { on, handle() {} } });
+    const webhooks = {
+      "a.example.com": { plugins: [mutator()] },
+      "b.example.com": { plugins: [validator()], matchConditions: [{ name: "broken", expression: "unknown == 1" }] },
+    };
+    expect(await getError(startTestServer(plane, configure({ webhooks })))).to.include("compilation failed");
+    await expectNothingLeft();
+  });
+
+  it("fails as in production if a plugin needs a cluster and the configuration has none", async () => {
+    const config = defineConfig({ webhooks: { "a.example.com": { plugins: [whoAmI()] } } });
+    expect(await getError(startTestServer(plane, config))).to.include("add cluster: {}");
+  });
+
+  it("rejects a copy of the configuration, which has lost its deployment", async () => {
+    expect(await getError(startTestServer(plane, { ...configure() }))).to.include("without copying it");
+  });
+
+  // This test must be the last one.
+  it("closes the server when the control plane stops", async () => {
+    const server = await startTestServer(plane, configure());
+    await plane.stop();
+    expect(openPlugins).to.equal(0);
+    await server.close();
+  });
+});

@@ -1,0 +1,122 @@
+import { mkdtemp, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { createServer, type Server, type ServerOptions } from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import { CRDS } from "@gatewright/kubernetes/registration";
+import { inspectConfigFile, inspectDefinedConfig } from "@gatewright/server/config";
+import { getServerIdentity } from "@gatewright/server/program";
+import { waitUntil } from "../binaries/wait-until.ts";
+import type { ControlPlane } from "./control-plane.ts";
+import { installWebhooks, registerConversion } from "./register-webhooks.ts";
+import { setUpServiceAccount } from "./service-account.ts";
+import { runBeforeStop } from "./start-control-plane.ts";
+
+/** Options for `startTestServer`. */
+export interface TestServerOptions {
+  /** How long to wait for each step, such as the plugins' readiness, in milliseconds. @default 30_000 */
+  timeoutMs?: number;
+}
+
+/**
+ * Starts your project's configuration in this process, connects it to a test control plane, and registers its webhooks
+ * and conversions. Resolves when the plugins are ready and the API server calls the webhooks. Apply your
+ * CustomResourceDefinitions first.
+ *
+ * The server listens on free loopback ports with a temporary certificate, whatever the configuration says. Plugins use
+ * the ServiceAccount and namespace from `deployment`, but RBAC doesn't restrict them.
+ *
+ * `plane.stop()` also closes the server. To remove its webhooks and conversions sooner, call `close()` on the result.
+ *
+ * @param config - the default export of `gatewright.config.ts`, or the path of a file such as `gatewright.yaml`
+ * @throws ConfigurationError listing all issues
+ * @throws Error if a plugin doesn't become ready or the registration fails, after undoing the startup
+ * @example
+ * const plane = await startControlPlane();
+ * await startTestServer(plane, config);
+ */
+export async function startTestServer(
+  plane: ControlPlane,
+  config: ServerOptions | string | URL,
+  { timeoutMs = 30_000 }: TestServerOptions = {},
+): Promise<Server> {
+  const isPath = typeof config === "string" || config instanceof URL;
+  const inspected = await (isPath ? inspectConfigFile(config, { env: process.env }) : inspectDefinedConfig(config));
+  const identity = getServerIdentity(inspected.file);
+  const kubeconfig = await setUpServiceAccount(plane, identity);
+  await waitForCrds(plane, timeoutMs);
+  const folder = await mkdtemp(join(plane.dir, "webhooks-"));
+  let listUnready: () => Promise<string[]>;
+  const server = await createServer({
+    ...toLocalOptions(inspected.options, kubeconfig, folder),
+    // This tells the server that the registration below matches its plugins.
+    async registration({ unready }) {
+      listUnready = unready;
+      return { registeredPaths: () => new Map(), close: async () => {} };
+    },
+  });
+
+  const cleanups = [() => server.close()];
+  let closing: Promise<void> | undefined;
+  const close = () => (closing ??= runCleanups(cleanups));
+  try {
+    const { name } = inspected.registration;
+    const target = { name, clientConfig: { url: server.url }, caBundle: await readFile(server.caFile!, "utf8") };
+    // Register the conversions first, because a plugin's cache may need them to list its objects.
+    for (const endpoint of server.conversions) cleanups.push(await registerConversion(plane, endpoint, target));
+    await waitForNone("the plugins to become ready", () => listUnready(), timeoutMs);
+    const { namespace } = identity;
+    const installed = await installWebhooks(plane, { ...target, namespace, webhooks: server.endpoints, timeoutMs });
+    cleanups.push(installed.unregister);
+  } catch (error) {
+    // Report why the startup failed, even if the cleanup fails too.
+    await close().catch(() => {});
+    throw error;
+  }
+  runBeforeStop(plane, close);
+  return { ...server, close };
+}
+
+/** Replaces the settings that only work in production, or that would affect the test's process. */
+function toLocalOptions(options: ServerOptions, kubeconfig: string, certificateFolder: string): ServerOptions {
+  const { clientCertificates: _clientCertificates, leaderElection: _leaderElection, ...shared } = options;
+  const address = { host: "127.0.0.1", port: 0 };
+  return {
+    log: "warn",
+    ...shared,
+    ...address,
+    ...(options.metrics && { metrics: address }),
+    // Don't add a missing `cluster`, because a plugin that needs it would then only fail in production.
+    ...(options.cluster && { cluster: () => connectCluster({ kubeconfig }) }),
+    tls: { development: { folder: certificateFolder } },
+    shutdown: { gracePeriodSeconds: 0, drainSeconds: 1 },
+    watchdog: false,
+  };
+}
+
+/** Waits until the API server serves every CustomResourceDefinition, which takes a moment after `kubectl apply`. */
+function waitForCrds(plane: ControlPlane, timeoutMs: number): Promise<void> {
+  type Crd = { metadata: { name: string }; status: { conditions?: { type: string; status: string }[] | null } };
+  const isEstablished = (crd: Crd) =>
+    crd.status.conditions?.some(({ type, status }) => type === "Established" && status === "True");
+  const listPending = async () => {
+    const crds: Crd[] = (await plane.request(`/apis/${CRDS}`)).body.items;
+    return crds.filter((crd) => !isEstablished(crd)).map(({ metadata }) => metadata.name);
+  };
+  return waitForNone("the CustomResourceDefinitions to be established", listPending, timeoutMs);
+}
+
+async function waitForNone(what: string, listPending: () => Promise<string[]>, timeoutMs: number): Promise<void> {
+  const check = async () => {
+    const pending = await listPending();
+    if (pending.length > 0) throw new Error(`not ready: ${pending.join(", ")}`);
+    return true;
+  };
+  await waitUntil(check, { what, timeoutMs });
+}
+
+/** Runs all cleanups in reverse order, and then throws the first error. */
+async function runCleanups(cleanups: readonly (() => Promise<void>)[]): Promise<void> {
+  const errors: unknown[] = [];
+  for (const cleanUp of cleanups.toReversed()) await cleanUp().catch((error: unknown) => errors.push(error));
+  if (errors.length > 0) throw errors[0];
+}
