@@ -87,12 +87,16 @@ describe("validateOptions(options)", () => {
   });
 
   it("rejects events without a cluster", () => {
-    const message = "needs a cluster: add cluster: {} to the configuration file";
+    const message =
+      "needs a cluster: add cluster: {} to the configuration file, " +
+      "or call createServer({ cluster: () => connectCluster() }) with @gatewright/kubernetes";
     expect(getIssues({ events: true })).to.deep.equal([`/events: ${message} [GW_CONFIG_INVALID]`]);
   });
 
   it("rejects a cluster that is neither a connection nor a function", () => {
-    const message = "must be a connection, or a function that creates one: () => connectCluster()";
+    const message =
+      "must be a connection, or a function that creates one: () => connectCluster(). Settings such as kubeconfig " +
+      "belong in defineConfig(). In a test, use startTestServer() from @gatewright/testing/control-plane";
     for (const cluster of [null, { inCluster: true }]) {
       expect(getIssues({ cluster })).to.deep.equal([`/cluster: ${message} [GW_CONFIG_INVALID]`]);
     }

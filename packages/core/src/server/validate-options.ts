@@ -138,11 +138,16 @@ export function validateOptions(options: ServerOptions): void {
   ];
   const isConnection = isRecord(cluster) && typeof cluster["list"] === "function";
   if (cluster !== undefined && typeof cluster !== "function" && !isConnection) {
-    const message = "must be a connection, or a function that creates one: () => connectCluster()";
+    const message =
+      "must be a connection, or a function that creates one: () => connectCluster(). Settings such as kubeconfig " +
+      "belong in defineConfig(). In a test, use startTestServer() from @gatewright/testing/control-plane";
     issues.push(createIssue("/cluster", message));
   }
   if (options.events && cluster === undefined) {
-    issues.push(createIssue("/events", "needs a cluster: add cluster: {} to the configuration file"));
+    const message =
+      "needs a cluster: add cluster: {} to the configuration file, " +
+      "or call createServer({ cluster: () => connectCluster() }) with @gatewright/kubernetes";
+    issues.push(createIssue("/events", message));
   }
   if (issues.length > 0) throw new ConfigurationError(issues);
   if (clientCertificates !== undefined) parseChain(clientCertificates.ca, "clientCertificates.ca");

@@ -9,7 +9,7 @@ import type { Logger } from "@gatewright/core";
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { LOGIN_TIMEOUT_MS } from "../kubeconfig/exec-plugin.ts";
 import { createClusterConfigError, getErrorMessage } from "./errors.ts";
-import { type Login, readToken } from "./kubeconfig.ts";
+import { KUBECONFIG_ADVICE, type Login, readToken } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
 /** Token and certificate files are read again once the credentials are this old. */
@@ -42,7 +42,7 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
   if (!existsSync(tokenFile)) {
     throw createClusterConfigError(
       `the service account's token ${tokenFile} does not exist. In a Pod, set automountServiceAccountToken: true ` +
-        "in the Pod or the ServiceAccount. Outside of a Pod, set cluster.kubeconfig in the configuration",
+        `in the Pod or the ServiceAccount. Outside of a Pod, ${KUBECONFIG_ADVICE}`,
     );
   }
   return {

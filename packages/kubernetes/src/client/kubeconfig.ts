@@ -189,6 +189,11 @@ function toImpersonationHeaders(user: UserEntry): Record<string, string | string
   };
 }
 
+/** Names where each setting is valid, because `createServer` rejects the `cluster` key of a configuration file. */
+export const KUBECONFIG_ADVICE =
+  "use --kubeconfig FILE, or write cluster: { kubeconfig: FILE } in defineConfig() or gatewright.yaml. " +
+  "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
+
 function resolveKubeconfigFiles(kubeconfig?: string): string[] {
   const files = kubeconfig
     ? [kubeconfig]
@@ -197,8 +202,7 @@ function resolveKubeconfigFiles(kubeconfig?: string): string[] {
   const existing = files.filter((file) => existsSync(file));
   if (existing.length > 0) return existing;
   throw createClusterConfigError(
-    `the kubeconfig ${files.join(" or ")} does not exist. Use --kubeconfig FILE, set KUBECONFIG, ` +
-      `or set cluster.kubeconfig in the configuration file`,
+    `the kubeconfig ${files.join(" or ")} does not exist. Set KUBECONFIG, or ${KUBECONFIG_ADVICE}`,
   );
 }
 

@@ -16,6 +16,10 @@ const VARIABLES = [
   "no_proxy",
 ];
 
+const KUBECONFIG_ADVICE =
+  "use --kubeconfig FILE, or write cluster: { kubeconfig: FILE } in defineConfig() or gatewright.yaml. " +
+  "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
+
 describe("findLogin(options)", () => {
   const environment = { ...process.env };
   let folder: string;
@@ -127,7 +131,7 @@ describe("findLogin(options)", () => {
   });
 
   it("lists the searched files if there is no kubeconfig", async () => {
-    const advice = "Use --kubeconfig FILE, set KUBECONFIG, or set cluster.kubeconfig in the configuration file";
+    const advice = `Set KUBECONFIG, or ${KUBECONFIG_ADVICE}`;
     expect(await getLoginError()).to.equal(`the kubeconfig /home/.kube/config does not exist. ${advice}`);
     process.env["KUBECONFIG"] = [join(folder, "gone"), join(folder, "lost")].join(":");
     expect(await getLoginError()).to.equal(`the kubeconfig /gone or /lost does not exist. ${advice}`);
@@ -139,7 +143,7 @@ describe("findLogin(options)", () => {
   it("names the token file if the Pod has no service account token", async () => {
     const message =
       "the service account's token /account/token does not exist. In a Pod, set automountServiceAccountToken: true " +
-      "in the Pod or the ServiceAccount. Outside of a Pod, set cluster.kubeconfig in the configuration";
+      `in the Pod or the ServiceAccount. Outside of a Pod, ${KUBECONFIG_ADVICE}`;
     expect(await getLoginError({ inCluster: true })).to.equal(message);
     await writeServiceAccount();
     await rm(join(folder, "account/token"));
