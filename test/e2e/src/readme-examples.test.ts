@@ -221,6 +221,19 @@ describe("the code of the guides", () => {
     );
   });
 
+  it("validate.md and mutate.md: call their typed helpers", async () => {
+    const noHostPorts = await importFile(await writeGuide("validate"), "plugins/no-host-ports.ts");
+    const containers = [{ name: "web", image: "nginx", ports: [{ containerPort: 80, hostPort: 80 }] }];
+    expect(await admit([noHostPorts()], creates(pod()))).to.include({ allowed: true });
+    expect(await admit([noHostPorts()], creates(pod({ containers })))).to.include({ allowed: false });
+
+    const retention = await importFile(await writeGuide("mutate"), "plugins/backup-retention.ts");
+    const backup = { apiVersion: "storage.example.com/v1", kind: "Backup", metadata: { name: "a" } };
+    const { object } = await admit([retention()], creates({ ...backup, spec: { everyHours: 24 } }));
+    expect(object).to.have.nested.property("spec.keep", 7);
+    expect(await admit([retention()], creates(backup))).to.include({ allowed: true });
+  });
+
   it("updates.md: checks the team only if it changes, and the tier and the size only in updates", async () => {
     const plugin = await importFile(await writeGuide("updates"), "plugins/claims.ts");
     const team = { team: "shop" };
