@@ -1,12 +1,13 @@
 import { once } from "node:events";
 import { createServer, get, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { setImmediate } from "node:timers/promises";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordingObserver, type Handler, loadPlugins, plugin, podRequest } from "../../test/reviews.ts";
 import { createLatch, until } from "../../test/servers.ts";
 import { GatewrightError } from "../errors.ts";
-import type { ReviewContext } from "../plugin/define-plugin.ts";
+import { definePlugin, type ReviewContext } from "../plugin/define-plugin.ts";
 import type { PluginError } from "./plugin-error.ts";
 import { toPluginError } from "./plugin-error.ts";
 import { runHandler } from "./run-handler.ts";
@@ -194,6 +195,47 @@ describe("runHandler(plugin, phase, request, scope)", () => {
       expect(remainingMs).to.be.closeTo(expectedMs, 60_000);
     }
   });
+});
+
+describe("runHandler(plugin, phase, request, scope) with several matching hooks", () => {
+  async function runHooks(phase: "mutate" | "validate", handlers: readonly Handler[], timeoutMs = LONG_TIMEOUT_MS) {
+    const hooks = handlers.map((handle) => ({ on: { "v1/pods": ["CREATE"] }, handle }));
+    const [loaded] = await loadPlugins([definePlugin({ name: "one", [phase]: hooks } as never)()]);
+    if (loaded === undefined) throw new Error("not loaded");
+    return runHandler(loaded, phase, podRequest(), { deadline: performance.now() + timeoutMs, observer: {} });
+  }
+
+  const values = [undefined, null, 0, "a", true, false, { allowed: false }, [{ op: "add" }], podRequest().object];
+  for (const phase of ["mutate", "validate"] as const) {
+    it(`reports each return value of ${phase} as it does for a single hook`, async () => {
+      const getMessage = async (...returned: unknown[]) => {
+        const handlers = returned.map((value) => () => value);
+        const { error } = await runHooks(phase, handlers);
+        return error && String(error.cause);
+      };
+      for (const first of values) {
+        for (const second of values) {
+          const expected = (await getMessage(first)) ?? (await getMessage(second));
+          expect(await getMessage(first, second), JSON.stringify([first, second])).to.equal(expected);
+        }
+      }
+    });
+
+    it(`starts no further ${phase} hook after a timeout`, async () => {
+      const first = Promise.withResolvers<void>();
+      let hasStarted = false;
+      const { error } = await runHooks(phase, [() => first.promise, () => void (hasStarted = true)], 1);
+      first.resolve();
+      await setImmediate();
+      expect({ code: error?.code, hasStarted }).to.deep.equal({ code: "GW_PLUGIN_TIMEOUT", hasStarted: false });
+    });
+
+    it(`starts no further ${phase} hook after one has returned false`, async () => {
+      let hasStarted = false;
+      await runHooks(phase, [() => false, () => void (hasStarted = true)]);
+      expect(hasStarted).to.equal(false);
+    });
+  }
 });
 
 describe("toPluginError(plugin, cause)", () => {

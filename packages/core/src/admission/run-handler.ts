@@ -1,13 +1,15 @@
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesAnyRule } from "../k8s/rule.ts";
+import type { ReviewContext } from "../plugin/define-plugin.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
 import type { Phase } from "../webhook/endpoint.ts";
+import { listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { createContext } from "./handler-context.ts";
 import { type PluginError, toPluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
-import { assertNoResult } from "./return-value.ts";
+import { findReturnIssue } from "./return-value.ts";
 import type { ReviewScope } from "./review-scope.ts";
 
 /** Longest delay of Node's timers, in milliseconds. A timer with a longer delay would fire immediately. */
@@ -32,11 +34,15 @@ export async function runHandler(
   const hook = plugin[phase] as LoadedHook;
   const { context, findings, throwIfMisused, end } = createContext(plugin, hook, request, timeoutAt, observer);
   const { aroundHandler } = observer;
+  const callHook = (hookContext: ReviewContext) =>
+    hook.handle === undefined
+      ? callInSequence(listHooks(hook), phase, request, hookContext, context.signal)
+      : hook.handle(request, hookContext);
   const handle = () =>
     adoptThenable(
       aroundHandler === undefined
-        ? hook.handle(request, context)
-        : aroundHandler({ plugin: plugin.name, phase, request, context }, (wrapped) => hook.handle(request, wrapped)),
+        ? callHook(context)
+        : aroundHandler({ plugin: plugin.name, phase, request, context }, callHook),
     );
 
   const sender = { user: request.userInfo.username, namespace: request.namespace };
@@ -60,7 +66,8 @@ export async function runHandler(
       watched?.timedOut();
       throw timeoutError;
     }
-    assertNoResult(returned, request, phase);
+    const issue = findReturnIssue(returned, request, phase);
+    if (issue !== undefined) throw new TypeError(issue);
     throwIfMisused();
   } catch (cause) {
     error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
@@ -75,6 +82,26 @@ export async function runHandler(
   observer.handlerEnded?.(plugin, performance.now() - startedAt, request);
   const { denials, warnings, annotations } = findings;
   return { plugin, denials, warnings, annotations, changes: [], error };
+}
+
+/**
+ * Calls the hooks that match a request, until one returns an invalid value. Returns that value, as a single hook would.
+ *
+ * @param signal - aborts when the handler times out. `aroundHandler` can replace the signal of `context`.
+ */
+async function callInSequence(
+  hooks: readonly LoadedHook[],
+  phase: Phase,
+  request: AdmissionRequest,
+  context: ReviewContext,
+  signal: AbortSignal,
+): Promise<unknown> {
+  for (const hook of hooks) {
+    if (!matchesAnyRule(hook.rules, request)) continue;
+    const returned = await hook.handle?.(request, context);
+    if (signal.aborted || findReturnIssue(returned, request, phase) !== undefined) return returned;
+  }
+  return undefined;
 }
 
 /** Returns whether a hook runs any of the plugin's code, which it doesn't for an exempt user or a version mismatch. */

@@ -1,9 +1,7 @@
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { matchesAnyRule } from "../k8s/rule.ts";
 import type { MustReceive } from "../plugin/define-plugin.ts";
 import type { LoadedHook } from "./loaded-plugin.ts";
 
-/** Combines the hooks of one phase into a single hook, which runs the matching ones in sequence. */
+/** Combines the hooks of one phase into a single hook. `runHandler` calls the matching ones in sequence. */
 export function joinHooks(hooks: readonly LoadedHook[]): LoadedHook | undefined {
   if (hooks.length <= 1) return hooks[0];
   return {
@@ -13,16 +11,6 @@ export function joinHooks(hooks: readonly LoadedHook[]): LoadedHook | undefined 
     alwaysApply: hooks.every(({ alwaysApply }) => alwaysApply),
     mustReceive: joinMustReceive(hooks),
     exemptions: hooks.flatMap(({ exemptions }) => exemptions),
-    async handle(request, context) {
-      let returned: unknown;
-      for (const hook of hooks) {
-        if (!matchesAnyRule(hook.rules, request as AdmissionRequest)) continue;
-        const value: unknown = await hook.handle(request, context);
-        returned ??= value;
-      }
-      // Pass on any return value, so that the caller can report a bug such as `return false` instead of `deny()`.
-      return returned;
-    },
   };
 }
 

@@ -3,7 +3,7 @@ import { createIssue, type LocatedIssue } from "../errors.ts";
 import { toFrozenData } from "../json/freeze.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { Logger } from "../logger.ts";
-import type { AnyPluginDefinition, Plugin } from "../plugin/define-plugin.ts";
+import type { AnyHook, AnyPluginDefinition, Plugin } from "../plugin/define-plugin.ts";
 import {
   type Findings,
   resolveAccess,
@@ -119,7 +119,7 @@ function loadHooks(
 }
 
 /** Wraps a handler so that it isn't called for these users. */
-function skipUsers(usernames: readonly string[], handle: LoadedHook["handle"]): LoadedHook["handle"] {
+function skipUsers(usernames: readonly string[], handle: AnyHook["handle"]): AnyHook["handle"] {
   if (usernames.length === 0) return handle;
   return (request, context) =>
     usernames.includes((request as AdmissionRequest).userInfo.username ?? "") ? undefined : handle(request, context);

@@ -110,7 +110,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     const loaded = webhook?.plugins[0];
     expect(loaded?.validate?.rules).to.deep.equal(rules);
     expect(loaded?.validate?.rules).to.be.frozen;
-    void loaded?.validate?.handle(podRequest(), undefined as never);
+    void loaded?.validate?.handle?.(podRequest(), undefined as never);
     expect(seen).to.deep.equal([{ level: 3, names: [] }, own]);
   });
 

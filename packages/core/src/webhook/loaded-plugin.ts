@@ -27,7 +27,8 @@ export interface LoadedHook {
     readonly rules: readonly Rule[];
     readonly usernames: readonly string[];
   }[];
-  readonly handle: AnyHook["handle"];
+  /** Missing if this hook joins several. */
+  readonly handle?: AnyHook["handle"];
 }
 
 /**
