@@ -14,6 +14,10 @@ import { type Declaration, getDeclaration } from "./define-config.ts";
  */
 export type FindTranspiler = (path: string) => (() => Promise<unknown>) | undefined;
 
+// Add this to every error, because code that needs `tsc`, such as decorator metadata, can fail in any way.
+const TRANSPILER_ADVICE =
+  "; if this code works when tsc compiles it, pass the compiled file, as in -c dist/gatewright.config.js";
+
 /** Returns whether a configuration file is TypeScript or JavaScript, and not YAML. */
 export function isModule(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path);
@@ -37,7 +41,7 @@ export async function importConfig(path: string, findTranspiler?: FindTranspiler
     const { name, issues } = (error ?? {}) as ConfigurationError;
     if (name === "ConfigurationError") throw new ConfigurationError(issues, path);
     const reason = describeError(error).replaceAll("\n", " ");
-    const advice = importTranspiled === undefined ? getTypeScriptAdvice(path, error) : "";
+    const advice = importTranspiled === undefined ? getTypeScriptAdvice(path, error) : TRANSPILER_ADVICE;
     throw createError("GW_CONFIG_IMPORT", `cannot be imported: ${reason}${advice}`);
   }
   const declaration = getDeclaration(getDefaultExport(namespace));

@@ -96,6 +96,13 @@ const plugin = definePlugin({
 });
 export default defineConfig({ webhooks: { "echo.example.com": { plugins: [plugin()] } } });`;
 
+/** Returns a configuration whose validator passes its object to `write`, which `declaration` must declare. */
+const toWritingConfig = (declaration: string) =>
+  CONFIG.replace('import { value } from "./value.js";', declaration).replace(
+    /handle: .* \},$/m,
+    'handle({ object }, { deny }) { write(object); deny("the write was ignored"); } },',
+  );
+
 describe("a TypeScript configuration", () => {
   const createFolder = useConfigFolders();
 
@@ -139,11 +146,76 @@ describe("a TypeScript configuration", () => {
     }
   }
 
+  const WRITE = "(object: any) => { object.data = {}; }";
+  const writers: Record<string, Project> = {
+    "the configuration": { files: { "gatewright.config.ts": toWritingConfig(`const write = ${WRITE};`) } },
+    "an imported file": {
+      files: {
+        "gatewright.config.ts": toWritingConfig('import { write } from "./a.js";'),
+        "a.ts": `export const write = ${WRITE};`,
+      },
+    },
+    "a .cts file with a shebang": {
+      files: {
+        "gatewright.config.ts": toWritingConfig('import write = require("./a.cjs");'),
+        "a.cts": `#!/usr/bin/env node\nexport = ${WRITE};`,
+      },
+    },
+    "a JavaScript file with exports": {
+      files: {
+        "gatewright.config.ts": toWritingConfig('import { write } from "./a.js";'),
+        "a.js": `export const write = ${WRITE.replace(": any", "")};`,
+      },
+      compilerOptions: { allowJs: true },
+    },
+  };
+  for (const [title, { files, compilerOptions }] of Object.entries(writers)) {
+    it(`throws as tsc's output does if ${title} writes to a frozen request, in CommonJS without strict`, async () => {
+      const project = { files, compilerOptions: { ...compilerOptions, strict: false } };
+      const folder = await createProject(project, { type: "commonjs" });
+      expect(await run(folder, TSC, "--typeRoots", "types")).to.equal("");
+      expect(await review(folder, "dist/gatewright.config.js"), "the output of tsc").to.include("not extensible");
+      expect(await review(folder)).to.include("not extensible");
+    });
+  }
+
+  it("leaves a CommonJS file that tsc doesn't compile in sloppy mode", async () => {
+    const files = {
+      "gatewright.config.ts": toWritingConfig('const write = require("./a.js");'),
+      "a.js": `module.exports = ${WRITE.replace(": any", "")};`,
+    };
+    expect(await review(await createProject({ files }, {}))).to.include("the write was ignored");
+  });
+
+  const needTsc: Record<string, Project> = {
+    "top-level await without type: module": {
+      files: { "value.ts": 'export const value = await Promise.resolve("ok");' },
+      compilerOptions: { module: "esnext", moduleResolution: "bundler" },
+    },
+    "decorator metadata": {
+      files: {
+        "value.ts": `let key: string | undefined;
+          Object.assign(Reflect, { metadata: (name: string) => void (key = name) });
+          class A { @((..._: unknown[]) => {}) a!: string; }
+          export const value = key!.length && "ok";`,
+      },
+      compilerOptions: { experimentalDecorators: true, emitDecoratorMetadata: true },
+    },
+  };
+  for (const [title, project] of Object.entries(needTsc)) {
+    it(`suggests the compiled file, which works, for ${title}`, async () => {
+      const folder = await createProject(project, {});
+      expect(await review(folder)).to.include("pass the compiled file");
+      expect(await run(folder, TSC, "--typeRoots", "types")).to.equal("");
+      expect(await review(folder, "dist/gatewright.config.js")).to.include("the value is ok");
+    });
+  }
+
   for (const type of ["module", "commonjs"]) {
     it(`reports the source line of an error in a package of type ${type}`, async () => {
       const throwing = 'enum A {\n  B,\n}\ninterface C {}\nthrow new Error("no value");';
       const thrown = await review(await createProject({ files: { "value.ts": throwing } }, { type }));
-      expect(thrown).to.match(/no value \(src\/value\.ts:5:\d+\) \[GW_CONFIG_IMPORT\]/);
+      expect(thrown).to.match(/no value \(src\/value\.ts:5:\d+\);.* \[GW_CONFIG_IMPORT\]/);
       const malformed = await review(await createProject({ files: { "value.ts": "\n\nconst = 1;" } }, { type }));
       expect(malformed).to.include("src/value.ts:3:").and.not.include("without compiling it");
     });

@@ -75,4 +75,29 @@ async function registerTsx(tsconfig: string): Promise<void> {
   const [esm, commonJs] = await Promise.all([import("tsx/esm/api"), import("tsx/cjs/api")]);
   esm.register({ tsconfig: process.env["TSX_TSCONFIG_PATH"] });
   commonJs.register();
+  enableStrictMode();
+}
+
+/** A CommonJS module, with the method that every `require` hook calls with its transpiled code. */
+type CompilingModule = NodeJS.Module & { _compile(code: string, file: string, ...rest: unknown[]): unknown };
+
+/**
+ * Runs the files that tsx transpiles to CommonJS in strict mode, as `tsc` does. In sloppy mode, a write to a frozen
+ * request is silently ignored. tsx has no option for this, and follows `strict` only for the files in `include`.
+ */
+function enableStrictMode(): void {
+  const { extensions } = createRequire(import.meta.url);
+  for (const extension of [".js", ".ts", ".tsx"]) {
+    const load = extensions[extension];
+    extensions[extension] = (module, path) => {
+      const compile = (module as CompilingModule)._compile.bind(module);
+      (module as CompilingModule)._compile = (code, file, ...rest) => {
+        // The second condition finds the JavaScript files that esbuild has converted from ES modules.
+        const isTranspiled = /\.[cm]?tsx?$/.test(file) || code.includes("module.exports=__toCommonJS(");
+        // Add no line, so that the source map stays valid.
+        return compile(isTranspiled ? code.replace(/^(?:#!.*\n)?/, '$&"use strict";') : code, file, ...rest);
+      };
+      return load?.(module, path);
+    };
+  }
 }
