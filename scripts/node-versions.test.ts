@@ -43,7 +43,11 @@ describe("the supported Node.js versions", () => {
   it("start at the oldest one in the checks at startup", () => {
     const [major, minor] = oldest.split(".");
     const condition = `major > ${major} || (major === ${major} && minor >= ${minor})`;
-    for (const file of ["packages/core/src/pipeline/pipeline.ts", "tools/create-gatewright/src/run-create.ts"]) {
+    for (const file of [
+      "packages/core/src/runtime/node-version.ts",
+      "packages/plugin-namespace-tenancy/src/command/main.ts",
+      "tools/create-gatewright/src/run-create.ts",
+    ]) {
       expect(readFileSync(file, "utf8").includes(condition), `${file} checks ${condition}`).to.equal(true);
     }
   });

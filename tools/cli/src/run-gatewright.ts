@@ -43,6 +43,8 @@ export async function runGatewright(args: readonly string[], terminal: Terminal)
   try {
     const program = createProgram(commandTerminal, commands);
     program.hook("preAction", async (_program, command) => {
+      const { assertSupportedNode } = await import("@gatewright/core/diagnostics");
+      assertSupportedNode();
       if (command.getOptionValue("config") === undefined) return;
       // Skip the lookup for `unregister --name`, which must work from any directory during an outage.
       const isUnregisterByName = command.name() === "unregister" && command.getOptionValue("name") !== undefined;

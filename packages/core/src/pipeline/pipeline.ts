@@ -14,6 +14,7 @@ import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import { startControllers } from "../reconcile/manager.ts";
 import { createCodeRunner } from "../runtime/code-runner.ts";
 import { describeError, formatCause } from "../runtime/format-cause.ts";
+import { assertSupportedNode } from "../runtime/node-version.ts";
 import { createPluginHealth } from "../runtime/plugin-health.ts";
 import { getWatchdog, startWatchdog } from "../watchdog/watchdog.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
@@ -254,14 +255,6 @@ function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[
       }
     },
   });
-}
-
-function assertSupportedNode(): void {
-  // Without this check, an older version of Node.js fails later with an unclear error.
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > 22 || (major === 22 && minor >= 19)) return;
-  const message = `Node ${process.versions.node} is too old: Gatewright needs 22.19 or newer`;
-  throw new GatewrightError("GW_NODE_TOO_OLD", message);
 }
 
 /** Calls each plugin's `setup` in turn. Returns copies of the webhooks whose plugins have their `state`. */

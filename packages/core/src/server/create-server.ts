@@ -8,6 +8,7 @@ import { listen } from "../http/listen.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import { createRemovedWebhookHandlers } from "../layers/metrics-and-log.ts";
 import type { Logger } from "../logger.ts";
+import { assertSupportedNode } from "../runtime/node-version.ts";
 import { SelfTest } from "../self-test/self-test.ts";
 import { addCertificateMetrics } from "../tls/certificate-health.ts";
 import type { CertificateSource } from "../tls/certificate-source.ts";
@@ -61,6 +62,7 @@ export function createServer(options: ServerOptions): Promise<Server> {
 
 /** Implements `createServer` and `serve`. The readiness probe fails once `hasCrashed` returns true. */
 export async function startServer(options: ServerOptions, hasCrashed: () => boolean): Promise<Server> {
+  assertSupportedNode();
   const started = Promise.withResolvers<void>();
   const webhooks = await startWebhooks(options, {
     isSelfRegistering: options.registration !== undefined,

@@ -1,4 +1,5 @@
 import type { ClusterConnection } from "@gatewright/core";
+import { assertSupportedNode } from "@gatewright/core/diagnostics";
 import type { ConnectClusterOptions } from "./open-connection.ts";
 
 /**
@@ -14,6 +15,7 @@ import type { ConnectClusterOptions } from "./open-connection.ts";
  * const server = await createServer({ cluster, webhooks });
  */
 export async function connectCluster(options: ConnectClusterOptions = {}): Promise<ClusterConnection> {
+  assertSupportedNode();
   // Import lazily, so that servers without a cluster don't load undici, yaml and `@kubernetes/client-node`.
   const { connect } = await import("./open-connection.ts");
   return connect(options);

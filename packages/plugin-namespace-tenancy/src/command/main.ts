@@ -41,6 +41,13 @@ function formatUnowned({ namespaces }: ClusterObjects): string {
   return names.length === 0 ? "" : `# Namespaces without an owner: ${names.join(", ")}\n`;
 }
 
+const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
+const isSupportedNode = major > 22 || (major === 22 && minor >= 19);
+if (!isSupportedNode) {
+  process.stderr.write(`Node ${process.versions.node} is too old: Gatewright needs 22.19 or newer\n`);
+  process.exit(2);
+}
+
 // The command takes no arguments, so any argument, such as --help, prints the usage.
 const hasInput = process.argv.length === 2 && !process.stdin.isTTY;
 const objects = hasInput ? parseObjects(await text(process.stdin)) : undefined;

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { ConfigurationError, type ServerOptions } from "@gatewright/core";
+import { assertSupportedNode } from "@gatewright/core/diagnostics";
 import { replaceVariables } from "../config/parse-yaml.ts";
 import { importConfig, isModule } from "./import-config.ts";
 import { type InspectedConfigFile, type InspectOptions, inspectModule, parseConfig } from "./parse-config.ts";
@@ -52,6 +53,7 @@ export async function inspectConfigFile(
   path: string | URL,
   options: InspectOptions = {},
 ): Promise<InspectedConfigFile> {
+  assertSupportedNode();
   const fileName = path instanceof URL ? fileURLToPath(path) : path;
   if (isModule(fileName)) return inspectModule(fileName, options);
   return parseConfig(await readConfigFile(fileName), fileName, options);

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { type RegisterHooksOptions, registerHooks } from "node:module";
+// A named import of `registerHooks` would be a SyntaxError in an old Node.js, before its version is checked.
+import nodeModule, { type RegisterHooksOptions } from "node:module";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ErrorCode } from "@gatewright/core";
@@ -123,7 +124,7 @@ function registerCoreFallback(): void {
       return next(specifier, { ...context, parentURL: import.meta.url });
     }
   };
-  registerHooks({ resolve: resolveModule });
+  nodeModule.registerHooks({ resolve: resolveModule });
 }
 
 /** Imports the package that a file in `folder` would import. Returns undefined if the package is not installed. */

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
-import { findPackageJSON } from "node:module";
+// A named import of `findPackageJSON` would be a SyntaxError in an old Node.js, before its version is checked.
+import nodeModule from "node:module";
 import { join, posix } from "node:path";
 import { pathToFileURL } from "node:url";
 import { suggestKey } from "@gatewright/core/config";
@@ -46,7 +47,7 @@ function readManifest(packageName: string, folder: string): Manifest {
   // These are the places from which `importModule` resolves packages.
   for (const base of [folder, import.meta.dirname, process.cwd()]) {
     try {
-      const path = findPackageJSON(packageName, pathToFileURL(join(base, "configuration.js")));
+      const path = nodeModule.findPackageJSON(packageName, pathToFileURL(join(base, "configuration.js")));
       if (path !== undefined) return JSON.parse(readFileSync(path, "utf8")) as Manifest;
     } catch {
       // Try the next place. The caller reports the missing plugin with or without a hint.

@@ -2,6 +2,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { assertSupportedNode } from "@gatewright/core/diagnostics";
 import type { ControlPlaneBinaries } from "../binaries/binaries.ts";
 import type { Child } from "../binaries/child-process.ts";
 import { ControlPlaneUnavailable, findControlPlane } from "../binaries/find-control-plane.ts";
@@ -47,6 +48,7 @@ export function runBeforeStop({ dir }: ControlPlane, hook: () => Promise<void>):
  * await plane.kubectl(["apply", "-f", "-"], { input: pod });
  */
 export async function startControlPlane(options: ControlPlaneOptions = {}): Promise<ControlPlane> {
+  assertSupportedNode();
   const { log = console.error, readyTimeoutMs = 120_000, etcdFolder } = options;
   const binaries = options.binaries ?? (await findControlPlane({ log }));
   const managerPath = resolveControllerManagerPath(binaries, options.controllerManager);
