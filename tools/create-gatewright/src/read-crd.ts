@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
+import { isDeepStrictEqual } from "node:util";
 import { ManifestError, parseManifests } from "@gatewright/simulator/manifests";
 import { getProcessTerminal, runGatewright } from "gatewright/cli";
 import { stringify } from "yaml";
@@ -14,6 +15,8 @@ export interface Crd {
   readonly types: string;
   /** The fields of a sample, except `apiVersion`, `kind` and `metadata`. */
   readonly fields: Readonly<Record<string, unknown>>;
+  /** Whether the served and stored versions have different schemas. */
+  readonly hasDifferentVersions: boolean;
 }
 
 /** The fields of a CustomResourceDefinition that are read here. They are unchecked until `generateTypes` has run. */
@@ -54,8 +57,20 @@ export async function readCrd(file: string, kind?: string): Promise<{ resource: 
       manifest,
       types,
       fields: createSampleFields(version.schema.openAPIV3Schema),
+      hasDifferentVersions: versions.some(
+        (other) =>
+          (other.served || other.storage) &&
+          !isDeepStrictEqual(withoutDescriptions(other.schema), withoutDescriptions(version.schema)),
+      ),
     },
   };
+}
+
+function withoutDescriptions(schema: object = {}): unknown {
+  // Check the type, because a field named `description` has a schema as its value.
+  const omit = (key: string, value: unknown) =>
+    key === "description" && typeof value === "string" ? undefined : value;
+  return JSON.parse(JSON.stringify(schema, omit));
 }
 
 function readText(file: string): string {

@@ -215,6 +215,27 @@ describe("runCreate(args, process)", () => {
       expect(JSON.parse(read("package.json")).scripts.dev).to.include("--sample crd.yaml samples/function.yaml");
     });
 
+    const withSchema = (openAPIV3Schema: object) => ({ schema: { openAPIV3Schema } });
+    const changed = { type: "object", properties: { description: { type: "string" } } };
+    const described = { description: "Newer.", properties: { spec: { description: "A", ...spec } }, type: "object" };
+    for (const [title, v2, v1, isMentioned] of [
+      ["different fields", withSchema(changed), {}, true],
+      ["a new field named description", withSchema(changed), withSchema({ type: "object", properties: {} }), true],
+      ["a different storage version that isn't served", withSchema(changed), { served: false }, true],
+      ["a different version that is neither served nor stored", { ...withSchema(changed), served: false }, {}, false],
+      ["only different descriptions", withSchema(described), {}, false],
+    ] as const) {
+      it(`${isMentioned ? "points" : "doesn't point"} to the conversion guide for ${title}`, async () => {
+        const versions = [
+          { ...version("v2", true, false), ...v2 },
+          { ...version("v1", true, true), ...v1 },
+        ];
+        const { code, out } = await runWith(crd("Zone", { versions }));
+        expect(code).to.equal(0);
+        expect(out.includes("docs/conversion.md"), out).to.equal(isMentioned);
+      });
+    }
+
     it("leaves the plural and the scope of the test requests to crdFile", async () => {
       await runWith(
         crd("Zone", { scope: "Cluster", names: { kind: "Zone", plural: "zonen" } }),

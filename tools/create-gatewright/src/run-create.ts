@@ -26,6 +26,12 @@ const COMMAND = "npm create gatewright@latest --";
 const DEFAULT_FOLDER = "my-policies";
 */
 
+const CONVERSION_NOTE = `\
+The versions in crd.yaml have different schemas. Unless an operator already converts between them,
+add a conversion webhook, or objects can lose fields: see docs/conversion.md in Gatewright's repository.
+
+`;
+
 const HELP = `Usage: ${COMMAND} FOLDER [options]
 
 Creates a project with an admission webhook for Kubernetes: a plugin, its test and a configuration file.
@@ -73,6 +79,7 @@ export async function runCreate(
     // Leave raw mode before installing, so that Ctrl-C reaches npm.
     prompter.close();
     install?.(folder);
+    if (project.crd?.hasDifferentVersions) stdout.write(CONVERSION_NOTE);
     stdout.write(formatNextSteps(folder, project.template, { isInstalled: install !== undefined }));
     return 0;
   } catch (error) {
