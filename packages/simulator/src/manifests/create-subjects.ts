@@ -7,7 +7,8 @@ import { splitResourceKey } from "../objects/api-names.ts";
 import { type ClusterObjects, indexClusterObjects } from "../objects/cluster-objects.ts";
 import type { SourceObject } from "../objects/source-object.ts";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
-import { applyDefaults } from "../review/defaults.ts";
+import type { ListObjects } from "../review/admission-plugins.ts";
+import { applyClusterDefaults } from "../review/defaults.ts";
 import { applySchemaDefaults, getVersionSchema } from "../review/schema-defaults.ts";
 import { toPointer } from "./field-paths.ts";
 import { findManifestIssue } from "./find-manifest-issue.ts";
@@ -55,6 +56,8 @@ export interface Subject {
   readonly validationError?: ReviewMessage | undefined;
   /** The field that causes the rejection. */
   readonly invalidField?: string | undefined;
+  /** Lists the objects from which the Pods of a workload get defaults. @default none */
+  readonly listObjects?: ListObjects;
   /** Returns the position of a JSON pointer within the object. */
   locate(pointer: string): Place;
 }
@@ -64,6 +67,7 @@ interface SubjectContext extends SubjectOptions {
   /** All known objects, for looking up CustomResourceDefinitions. */
   readonly index: ClusterObjects;
   readonly findResource: ResourceLookup;
+  readonly listObjects: ListObjects;
 }
 
 interface ResolvedObject {
@@ -90,6 +94,7 @@ export function createSubjects(
     cluster,
     index,
     findResource: createResourceLookup(index, ruleResources),
+    listObjects: createObjectLister([...unchanged, ...given, ...objects], options.namespace),
   };
 
   for (const source of given) addGivenObject(source, context);
@@ -106,6 +111,17 @@ export function createSubjects(
   const deletions = deleted.map((source) => createDeletedSubject(source, context));
   for (const subject of subjects) storeSubject(subject, cluster);
   return [...subjects, ...deletions];
+}
+
+/** Lists objects as they will be once all are applied, so a later source replaces an earlier one with its name. */
+function createObjectLister(sources: readonly SourceObject[], defaultNamespace: string): ListObjects {
+  const index = indexClusterObjects({ objects: sources, complete: false });
+  return (kind, namespace) => {
+    const matches = index
+      .list(kind)
+      .filter((item) => namespace === undefined || (item.namespace || defaultNamespace) === namespace);
+    return [...new Map(matches.map(({ name, object }) => [name, object])).values()];
+  };
 }
 
 /** Adds the object under review to the cluster, so that plugins can read it while they review other objects. */
@@ -154,7 +170,7 @@ function createAppliedSubject(source: SourceObject, context: SubjectContext): Su
   const locate = (pointer: string) => getPlace(source, pointer);
   const issue = findManifestIssue(merged);
   const validationError = issue && createRejection(issue.message, locate(toPointer(issue.field)));
-  return { request, resource, validationError, invalidField: issue?.field, locate };
+  return { request, resource, validationError, invalidField: issue?.field, listObjects: context.listObjects, locate };
 }
 
 function createDeletedSubject(source: SourceObject, context: SubjectContext): Subject {
@@ -184,10 +200,14 @@ function resolveWithDefaults(source: SourceObject, context: SubjectContext): Res
   return { object: withDefaults(object, resource, context), resource };
 }
 
-function withDefaults(object: KubernetesObject, resource: string, { index }: SubjectContext): KubernetesObject {
+function withDefaults(
+  object: KubernetesObject,
+  resource: string,
+  { index, listObjects }: SubjectContext,
+): KubernetesObject {
   const { group, version, resource: plural } = splitResourceKey(resource);
   const definition = index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
-  return applySchemaDefaults(applyDefaults(object), getVersionSchema(definition, version));
+  return applySchemaDefaults(applyClusterDefaults(object, listObjects), getVersionSchema(definition, version));
 }
 
 function withoutSystemFields(object: KubernetesObject): KubernetesObject {

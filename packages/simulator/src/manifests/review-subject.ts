@@ -1,7 +1,7 @@
 import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatewright/core";
 import { findNewPodTemplate } from "@gatewright/core/k8s";
 import type { GivenCluster } from "../cluster/given-cluster.ts";
-import { applyDefaults } from "../review/defaults.ts";
+import { applyClusterDefaults } from "../review/defaults.ts";
 import type { RequestReview } from "../review/review-request.ts";
 import type { Subject } from "./create-subjects.ts";
 
@@ -25,7 +25,7 @@ export function sortSubjects(subjects: readonly Subject[]): Subject[] {
 
 /** Reviews an object and the Pods that it will create. Stores the changed object in the simulated cluster. @internal */
 export async function reviewSubject(
-  { request, resource }: Subject,
+  { request, resource, listObjects = () => [] }: Subject,
   review: (request: AdmissionRequest) => Promise<RequestReview>,
   cluster: GivenCluster,
 ): Promise<SubjectReview> {
@@ -41,7 +41,7 @@ export async function reviewSubject(
   }
   const template = findNewPodTemplate({ ...request, object: result.object });
   if (template === undefined) return result;
-  const pod = applyDefaults(template.request.object as unknown as KubernetesObject);
+  const pod = applyClusterDefaults(template.request.object as unknown as KubernetesObject, listObjects);
   const podRequest = { ...template.request, object: pod as unknown as AdmissionObject };
   const pods = { ...(await review(podRequest)), missing: cluster.takeMissing() };
   return { ...result, pods: { ...pods, path: template.path, request: podRequest } };

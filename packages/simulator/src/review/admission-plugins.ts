@@ -1,6 +1,6 @@
-/** Simulates the API server's built-in admission plugins that mutate Pods. */
+/** Simulates the API server's built-in admission plugins that mutate new objects. */
 import type { KubernetesObject } from "@gatewright/core";
-import { asArray, asObject } from "../objects/unstructured.ts";
+import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
 import { asRecords, type Fields, getContainers } from "./fields.ts";
 
 const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
@@ -13,11 +13,53 @@ const DEFAULT_TOLERATION_SECONDS = 300;
 const CLUSTER_CRITICAL_PRIORITY = 2_000_000_000;
 const NODE_CRITICAL_PRIORITY = 2_000_001_000;
 
-/** Applies the admission plugins DefaultTolerationSeconds, Priority and ServiceAccount to a Pod. */
-export function runAdmissionPlugins(spec: Fields): void {
-  addDefaultTolerations(spec);
-  setPriority(spec);
-  mountToken(spec);
+/** Returns the objects of a kind that exist in the cluster, in a namespace if the kind has namespaces. @internal */
+export type ListObjects = (kind: string, namespace?: string) => readonly Fields[];
+
+/**
+ * Applies the admission plugins DefaultTolerationSeconds, Priority, ServiceAccount, DefaultStorageClass and
+ * DefaultIngressClass to a new object.
+ *
+ * Source: kubernetes/plugin/pkg/admission
+ */
+export function runAdmissionPlugins(object: KubernetesObject, list: ListObjects): void {
+  const type = `${object.apiVersion} ${object.kind}`;
+  const spec = asObject(object.spec);
+  const { uid, namespace, annotations = {} } = object.metadata ?? {};
+  // An object from a cluster has a uid, and a Pod also has a priority. Skip it, because a webhook may have removed what
+  // the admission plugins added, and the classes may be newer than the object.
+  if (uid !== undefined && (type !== "v1 Pod" || spec["priority"] !== undefined)) return;
+  if (type === "v1 Pod") {
+    addDefaultTolerations(spec);
+    setPriority(spec, list("PriorityClass"));
+    applyServiceAccount(spec, findByName(list("ServiceAccount", namespace), spec["serviceAccountName"]));
+  } else if (type === "v1 PersistentVolumeClaim" && !("volume.beta.kubernetes.io/storage-class" in annotations)) {
+    setDefaultClass(spec, "storageClassName", list("StorageClass"), [
+      "storageclass.kubernetes.io/is-default-class",
+      "storageclass.beta.kubernetes.io/is-default-class",
+    ]);
+  } else if (type === "networking.k8s.io/v1 Ingress" && !("kubernetes.io/ingress.class" in annotations)) {
+    setDefaultClass(spec, "ingressClassName", list("IngressClass"), ["ingressclass.kubernetes.io/is-default-class"]);
+  }
+}
+
+const getName = (object: Fields) => String(getPath(object, "metadata", "name"));
+const findByName = (objects: readonly Fields[], name: unknown) => objects.find((object) => getName(object) === name);
+
+/** Sets a missing field to the newest class that has one of these annotations. The name breaks a tie. */
+function setDefaultClass(spec: Fields, field: string, classes: readonly Fields[], keys: readonly string[]): void {
+  // A class without a timestamp is about to be created.
+  const getTime = (object: Fields) => asString(getPath(object, "metadata", "creationTimestamp")) ?? "9999";
+  const [newest] = classes
+    .filter((object) => keys.some((key) => getPath(object, "metadata", "annotations", key) === "true"))
+    .toSorted((a, b) => getTime(b).localeCompare(getTime(a)) || (getName(a) < getName(b) ? -1 : 1));
+  if (newest !== undefined) spec[field] ??= getName(newest);
+}
+
+function applyServiceAccount(spec: Fields, account: Fields = {}): void {
+  if ((spec["automountServiceAccountToken"] ?? account["automountServiceAccountToken"]) !== false) mountToken(spec);
+  const secrets = asArray(account["imagePullSecrets"]);
+  if (secrets.length > 0) spec["imagePullSecrets"] ??= structuredClone(secrets);
 }
 
 function addDefaultTolerations(spec: Fields): void {
@@ -37,9 +79,18 @@ function addDefaultTolerations(spec: Fields): void {
   ];
 }
 
-/** Sets the priority, unless it depends on a custom PriorityClass, whose value only a cluster has. */
-function setPriority(spec: Fields): void {
+/** Sets the priority, unless it depends on a custom PriorityClass that isn't in `classes`. */
+function setPriority(spec: Fields, classes: readonly Fields[]): void {
   const { priorityClassName } = spec;
+  const [lowestDefault] = classes
+    .filter(({ globalDefault }) => globalDefault === true)
+    .toSorted((a, b) => Number(a["value"] ?? 0) - Number(b["value"] ?? 0));
+  const priorityClass = priorityClassName === undefined ? lowestDefault : findByName(classes, priorityClassName);
+  if (priorityClass !== undefined) {
+    spec["priorityClassName"] = getName(priorityClass);
+    spec["priority"] ??= priorityClass["value"] ?? 0;
+    spec["preemptionPolicy"] = priorityClass["preemptionPolicy"] ?? spec["preemptionPolicy"];
+  }
   if (priorityClassName === undefined) spec["priority"] ??= 0;
   if (priorityClassName === "system-cluster-critical") spec["priority"] ??= CLUSTER_CRITICAL_PRIORITY;
   if (priorityClassName === "system-node-critical") spec["priority"] ??= NODE_CRITICAL_PRIORITY;

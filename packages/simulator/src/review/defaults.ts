@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isRecord, NAME_LABEL, setPodOnlyDefaults } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
-import { runAdmissionPlugins } from "./admission-plugins.ts";
+import { type ListObjects, runAdmissionPlugins } from "./admission-plugins.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "./fields.ts";
 import { addEmptyFields, decode, getShapes } from "./shapes.ts";
@@ -31,17 +31,17 @@ const IMAGE = (() => {
 
 /**
  * Returns a copy of an object as mutating webhooks get it: with default values, with the empty fields that Go writes,
- * and without unknown fields. Leaves out defaults that differ between clusters, such as the default StorageClass.
+ * and without unknown fields. Leaves out defaults that differ between clusters, such as those of a LimitRange.
  * @internal
  */
 export function applyDefaults(object: KubernetesObject): KubernetesObject {
+  return applyClusterDefaults(object, () => []);
+}
+
+/** Like `applyDefaults`, but also with the values from ServiceAccounts and from classes, such as StorageClasses. */
+export function applyClusterDefaults(object: KubernetesObject, list: ListObjects): KubernetesObject {
   const copy = applyFieldDefaults(object);
-  if (copy.apiVersion !== "v1" || copy.kind !== "Pod") return copy;
-  const spec = asObject(copy.spec);
-  // A Pod from a cluster has a uid and a priority. Skip the admission plugins for it, because a webhook may have
-  // removed what they added.
-  const isAdmitted = getPath(copy, "metadata", "uid") !== undefined && spec["priority"] !== undefined;
-  if (!isAdmitted) runAdmissionPlugins(spec);
+  runAdmissionPlugins(copy, list);
   return copy;
 }
 

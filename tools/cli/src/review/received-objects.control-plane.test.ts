@@ -25,10 +25,15 @@ const interceptors = parseInterceptors([
 ]);
 
 /** Returns the object that a validator gets from `gatewright review`. */
-async function simulate(object: KubernetesObject, stored: object[] = []): Promise<KubernetesObject> {
+async function simulate(
+  object: KubernetesObject,
+  stored: object[] = [],
+  others: object[] = [],
+): Promise<KubernetesObject> {
   const given = [definition, ...stored].map((item) => ({ object: item }));
   const cluster = createGivenCluster("gatewright", "default");
-  const [subject] = createSubjects({ objects: [{ object }], given, namespace: "default" }, cluster, interceptors);
+  const manifests = [object, ...others].map((item) => ({ object: item }));
+  const [subject] = createSubjects({ objects: manifests, given, namespace: "default" }, cluster, interceptors);
   let received: unknown;
   const validator = {
     endpoint: { phase: "validate", name: "all" },
@@ -159,6 +164,81 @@ describe("the objects that webhooks get from the simulator, compared with a real
           const simulated = applyDefaults({ ...object, metadata: { name: "a", ...(namespace && { namespace }) } });
           expect(listDifferences(simulated, real)).to.equal("");
         }
+      });
+    }
+  });
+
+  // Keep this last, because its default classes stay in the cluster.
+  describe("a validator, with related objects in the input", () => {
+    let recorder: RequestRecorder;
+    const create = (apiVersion: string, kind: string, name: string, fields: object, annotations?: object) =>
+      ({ apiVersion, kind, metadata: { name, annotations }, ...fields }) as KubernetesObject;
+    const priorityClass = (name: string, fields: object) =>
+      create("scheduling.k8s.io/v1", "PriorityClass", name, fields);
+    const storageClass = (name: string, annotations: object) =>
+      create("storage.k8s.io/v1", "StorageClass", name, { provisioner: "example.com/a" }, annotations);
+    const ingressClass = (name: string, isDefault: string) => {
+      const annotations = { "ingressclass.kubernetes.io/is-default-class": isDefault };
+      return create("networking.k8s.io/v1", "IngressClass", name, { spec: { controller: "a.io/a" } }, annotations);
+    };
+    const account = { automountServiceAccountToken: false, imagePullSecrets: [{ name: "registry" }] };
+    const related = [
+      create("v1", "ServiceAccount", "quiet", account),
+      create("v1", "ServiceAccount", "shared", {}),
+      { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "shared", namespace: "kube-public" }, ...account },
+      priorityClass("usual", { value: 10, globalDefault: true }),
+      priorityClass("patient", { value: 20, preemptionPolicy: "Never" }),
+      storageClass("usual", { "storageclass.kubernetes.io/is-default-class": "true" }),
+      storageClass("other", { "storageclass.kubernetes.io/is-default-class": "false" }),
+      ingressClass("usual", "true"),
+      ingressClass("other", "false"),
+    ];
+    const podSpec = { containers: [{ name: "a", image: "a:1" }] };
+    const pod = (spec: object) => create("v1", "Pod", "a", { spec: { ...podSpec, ...spec } });
+    const claim = (fields: object, annotations?: object) => {
+      const spec = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } }, ...fields };
+      return create("v1", "PersistentVolumeClaim", "a", { spec }, annotations);
+    };
+    const ingress = (fields: object, annotations?: object) => {
+      const spec = { defaultBackend: { service: { name: "a", port: { number: 80 } } }, ...fields };
+      return create("networking.k8s.io/v1", "Ingress", "a", { spec }, annotations);
+    };
+    const objects = {
+      "a Pod whose ServiceAccount disables the token": pod({ serviceAccountName: "quiet" }),
+      "a Pod that overrides its ServiceAccount": pod({
+        serviceAccount: "quiet",
+        automountServiceAccountToken: true,
+        imagePullSecrets: [{ name: "own" }],
+      }),
+      "a Pod whose ServiceAccount has a namesake in another namespace": pod({ serviceAccountName: "shared" }),
+      "a Pod with a PriorityClass": pod({ priorityClassName: "patient" }),
+      "a Pod with a built-in PriorityClass": pod({ priorityClassName: "system-node-critical" }),
+      "a claim without a class": claim({}),
+      "a claim with an empty class": claim({ storageClassName: "" }),
+      "a claim with a class in an annotation": claim({}, { "volume.beta.kubernetes.io/storage-class": "other" }),
+      "an Ingress without a class": ingress({}),
+      "an Ingress with a class": ingress({ ingressClassName: "other" }),
+      "an Ingress with a class in an annotation": ingress({}, { "kubernetes.io/ingress.class": "other" }),
+    };
+    const input = { apiVersion: "v1", kind: "List", items: related };
+
+    before(async () => {
+      recorder = await recordRequests(plane, "validate");
+      const { exitCode, stderr } = await plane.kubectl(["create", "-f", "-"], { input });
+      expect(exitCode, stderr).to.equal(0);
+      // The admission plugins read the classes from caches.
+      for (const object of [pod({}), claim({}), ingress({})]) {
+        const hasClass = async () => JSON.stringify(await recorder.receive(object)).includes('"usual"');
+        await waitUntil(hasClass, { what: `the default class of a ${object.kind}` });
+      }
+    });
+    after(() => recorder?.close());
+
+    for (const [title, object] of Object.entries(objects)) {
+      it(`gets the same object for ${title}`, async () => {
+        const real = await recorder.receive(object);
+        expect(listDifferences(await simulate(object, related), real), "--objects").to.equal("");
+        expect(listDifferences(await simulate(object, [], related), real), "the same input").to.equal("");
       });
     }
   });
