@@ -18,7 +18,7 @@ export function devCommand(terminal: Terminal): Command {
       "allow a debugger to attach to the plugins; other users of this machine can attach too",
       wholeNumber(0, 65_535),
     )
-    .option("--sample <file...>", "create the objects in these files at startup")
+    .option("--sample <file...>", "apply these files at startup, and whenever you save one")
     .option("--reset", "delete the local API server's state")
     .addOption(skipOption())
     .option("-n, --namespace <name>", "namespace in an existing cluster (default: the namespace of the context)")

@@ -95,7 +95,7 @@ export class DevSession {
     await unregister(this.#cluster);
     await this.#runner.load();
     if (this.#registered.length > 0) await assertReachable(this.#cluster, this.#forwarder);
-    await this.#cluster.createSamples?.();
+    await this.#cluster.samples?.start();
     await this.#printMissingReads();
 
     const { description, exportCommand } = this.#cluster;
@@ -229,7 +229,7 @@ export class DevSession {
     this.#print(`✕ the plugins failed to load${note}\n${message}`);
   }
 
-  async #register({ endpoints, conversions, requirements }: ReadyMessage): Promise<void> {
+  async #register({ endpoints, ownEndpoints, conversions, requirements }: ReadyMessage): Promise<void> {
     const { port, ca } = this.#forwarder;
     const url = `https://${this.#cluster.host}:${port}${this.#secretPath}`;
     await this.#conversions.update(conversions, url, ca);
@@ -238,7 +238,8 @@ export class DevSession {
       this.#options.inspect === undefined
         ? endpoints
         : endpoints.map((endpoint) => ({ ...endpoint, timeoutSeconds: MAX_TIMEOUT_SECONDS }));
-    this.#registered = await register(this.#cluster, webhooks, { server: requirements.server, url, ca });
+    const target = { server: requirements.server, url, ca };
+    this.#registered = await register(this.#cluster, [...webhooks, ...ownEndpoints], target);
   }
 
   #restartTypeCheck(): void {

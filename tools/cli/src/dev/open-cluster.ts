@@ -1,24 +1,18 @@
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { networkInterfaces, userInfo } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import { createInterface } from "node:readline/promises";
-import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
 import { getInstallAdvice } from "@gatewright/server/program";
-import type { ControlPlane, KubectlResult } from "@gatewright/testing/control-plane";
 import { type ClusterOptions, openCluster, type ServerIdentity, toConnectOptions } from "../arguments/cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { createSamples, type Samples } from "./samples.ts";
 
 /** Name of the webhook configurations, or its prefix in an existing cluster. */
 const BASE_NAME = "gatewright-dev";
-
-/** Matches kubectl's errors for a resource that the API server doesn't serve. */
-const NOT_SERVED = /no matches for kind|could not find the requested resource/;
-const MAX_APPLY_RETRIES = 20;
-const APPLY_RETRY_MS = 250;
 
 /** Maximum timeout of webhooks in an existing cluster. */
 const MAX_TIMEOUT_SECONDS = 5;
@@ -42,8 +36,8 @@ export interface DevCluster {
   prepare(server: ServerIdentity): Promise<ClusterOptions>;
   /** Returns the webhooks as they are registered in this cluster. */
   restrict(endpoints: readonly WebhookEndpoint[]): readonly WebhookEndpoint[];
-  /** Creates the objects of `--sample`. */
-  createSamples?(): Promise<void>;
+  /** The files of `--sample`. Undefined for an existing cluster. */
+  readonly samples?: Samples;
   close(): Promise<void>;
 }
 
@@ -87,6 +81,7 @@ export async function startLocalCluster(
   });
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
   const connection = await openCluster(terminal, { kubeconfig });
+  const samples = createSamples(terminal, plane, sample);
   return {
     connection,
     options: { kubeconfig },
@@ -103,8 +98,11 @@ export async function startLocalCluster(
     description: `Kubernetes ${plane.version.replace(/^v/, "")} runs on this machine.`,
     exportCommand: `export KUBECONFIG=${shellQuote(kubeconfig)} PATH=${shellQuote(dirname(binaries.kubectl))}:"$PATH"`,
     restrict: (endpoints) => endpoints,
-    createSamples: () => applySamples(terminal, plane, sample),
-    close: () => plane.stop(),
+    samples,
+    async close() {
+      await samples.close();
+      await plane.stop();
+    },
   };
 }
 
@@ -123,34 +121,6 @@ async function assertNotRunning(terminal: Terminal, kubeconfig: string): Promise
   if (connection === undefined) return;
   await connection.close();
   throw new CommandError("gatewright dev is already running in this folder: stop it first", exitCodes.rejected);
-}
-
-/** Applies the files of `--sample` in order. Prints kubectl's errors instead of throwing them. */
-async function applySamples(terminal: Terminal, plane: ControlPlane, files: readonly string[]): Promise<void> {
-  let hasCrds = false;
-  for (const file of files) {
-    // Retry if an earlier file had a CRD, because the API server takes a moment to serve the new resource.
-    const retries = hasCrds ? MAX_APPLY_RETRIES : 0;
-    const { exitCode, stdout, stderr } = await applyFile(plane, resolve(terminal.cwd, file), retries);
-    terminal.stderr.write(exitCode === 0 ? stdout : `--sample ${file}: ${stderr}`);
-    if (stdout.includes("customresourcedefinition.")) hasCrds = true;
-    if (stderr.includes("no matches for kind")) {
-      terminal.stderr.write("Apply the CustomResourceDefinition with kubectl. It survives a restart.\n");
-    }
-  }
-  if (hasCrds) await plane.kubectl(["wait", "crd", "--all", "--for=condition=Established", "--timeout=5s"]);
-}
-
-async function applyFile(plane: ControlPlane, path: string, retries: number): Promise<KubectlResult> {
-  const args = ["apply", "--server-side", "--force-conflicts", "-f", path];
-  let result = await plane.kubectl(args);
-  for (let retry = 0; retry < retries && NOT_SERVED.test(result.stderr); retry++) {
-    await delay(APPLY_RETRY_MS);
-    result = await plane.kubectl(args);
-  }
-  // An earlier run may have swapped a conversion webhook's Service for a URL, which only `replace` can remove.
-  const hasStaleUrl = result.stderr.includes("exactly one of url or service");
-  return hasStaleUrl ? plane.kubectl(["replace", "-f", path]) : result;
 }
 
 /**

@@ -1,16 +1,18 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import type { ClusterConnection } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
 import { pluginModule, useConfigFolders } from "@gatewright/test-helpers/config-folder";
-import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
+import { CRD_NAME, widget, widgetCrd } from "../../../../packages/core/test/widgets.ts";
 
 const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 
@@ -392,6 +394,81 @@ export default defineConfig({
     expect(getOutput().match(/^.*example\.com\/v1.*$/gm)).to.deep.equal([
       "! the cluster doesn't serve example.com/v1/widgets (read by a, b): install its CRD with kubectl apply, or fix the key in reads",
     ]);
+  });
+
+  describe("with a conversion, and its CRD in --sample", () => {
+    const clientConfig = { service: { name: "a", namespace: "a", path: "/convert" } };
+    const conversion = { strategy: "Webhook", webhook: { conversionReviewVersions: ["v1"], clientConfig } };
+    const toCrd = (shortName: string) => {
+      const crd = widgetCrd();
+      const names = { ...crd.spec.names, shortNames: [shortName] };
+      return JSON.stringify({ ...crd, spec: { ...crd.spec, names, conversion } });
+    };
+    const toConfigMap = (value: string) =>
+      JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, data: { a: value } });
+    let folder: string;
+    let binary: string;
+    let dev: ReturnType<typeof spawnDev>;
+    const kubectl = async (...args: string[]) => {
+      const options = { cwd: folder, env: { ...process.env, KUBECONFIG: ".gatewright/kubeconfig" } };
+      return (await promisify(execFile)(binary, args, options)).stdout;
+    };
+    const untilField = (object: string, path: string, value: string) =>
+      waitUntil(async () => (await kubectl("get", object, `-ojsonpath={${path}}`)) === value, {
+        what: `${value} in ${object}`,
+        timeoutMs: 30_000,
+      });
+    const untilShortName = (name: string) => untilField(`crd/${CRD_NAME}`, ".spec.names.shortNames[0]", name);
+    const untilConverted = () =>
+      waitUntil(() => kubectl("create", "--dry-run=server", "-f", "widget.json").catch(() => false), {
+        what: "a conversion",
+        timeoutMs: 30_000,
+      });
+
+    before(async () => {
+      const widgets = new URL("../../../../packages/core/test/widgets.ts", import.meta.url);
+      folder = await createFolder({
+        "gatewright.config.mjs": `
+          import { defineConfig } from "${import.meta.resolve("@gatewright/server")}";
+          import { widgets } from "${widgets.href}";
+          export default defineConfig({ webhooks: {}, conversions: [widgets] });`,
+        "crd.json": toCrd("first"),
+        "samples/map.yaml": toConfigMap("first"),
+        "widget.json": JSON.stringify(widget("v1alpha1", { count: "7" }, "a")),
+      });
+      binary = (await findControlPlane()).kubectl;
+      dev = spawnDev(folder, ["--sample", "crd.json", "samples"]);
+      await dev.waitForOutput("Inspector:");
+      await untilConverted();
+    });
+    after(() => dev && interrupt(dev.child));
+
+    it("updates the CRD when its file is saved, even after an invalid version", async () => {
+      await writeFile(join(folder, "crd.json"), "{");
+      await dev.waitForOutput("--sample crd.json: ");
+      await writeFile(join(folder, "crd.tmp"), toCrd("saved"));
+      await rename(join(folder, "crd.tmp"), join(folder, "crd.json"));
+      await untilShortName("saved");
+      await untilConverted();
+    });
+
+    it("applies a directory again when one of its files is saved", async () => {
+      await writeFile(join(folder, "samples/map.yaml"), toConfigMap("saved"));
+      await untilField("configmap/a", ".data.a", "saved");
+    });
+
+    for (const [name, flags] of [
+      ["server", ["--server-side"]],
+      ["client", []],
+      ["forced", ["--server-side", "--force-conflicts"]],
+    ] as const) {
+      it(`accepts the CRD from ${["kubectl apply", ...flags].join(" ")}, and keeps converting`, async () => {
+        await writeFile(join(folder, "copy.json"), toCrd(name));
+        await kubectl("apply", ...flags, "-f", "copy.json");
+        await untilShortName(name);
+        await untilConverted();
+      });
+    }
   });
 
   it("leaves out the plugins of --skip", async () => {

@@ -19,6 +19,7 @@ import Koa from "koa";
 import { getServerIdentity, type ServerIdentity } from "../../arguments/cluster.ts";
 import { configLoaders, findTsconfig, registerTsxForDebugging } from "../../arguments/config-loaders.ts";
 import type { PluginRead } from "../missing-resources.ts";
+import { startCrdWebhook } from "./keep-conversion-url.ts";
 import { withoutDuplicates } from "./log.ts";
 import type { FromWorker, LoadMessage, PreparedCluster, ReplayMessage, ToWorker } from "./messages.ts";
 import { withoutReconcile } from "./without-reconcile.ts";
@@ -80,15 +81,17 @@ async function load(message: LoadMessage): Promise<void> {
   const log = withoutDuplicates(logger, missing);
   const webhooks = await startWebhooks({ ...inspected, options }, { cluster, isLocalCluster, log });
   onPluginCode(undefined);
-  const server = await listen(webhooks, options, secretPath);
+  const { endpoints, conversions } = webhooks;
+  const crdWebhook = isLocalCluster && conversions.length > 0 ? await startCrdWebhook() : undefined;
+  const server = await listen(webhooks, crdWebhook, options, secretPath);
   process.on("message", (command: ToWorker) => {
     if (command.type === "debug") openDebugger(command.port, "127.0.0.1");
     if (command.type === "replay") void replay(webhooks, command);
     if (command.type === "close") void shutDown(server, webhooks);
   });
   const { port } = server.address() as AddressInfo;
-  const { endpoints, conversions } = webhooks;
-  send({ type: "ready", requirements, port, endpoints, conversions, skippedPlugins });
+  const ownEndpoints = crdWebhook?.endpoints ?? [];
+  send({ type: "ready", requirements, port, endpoints, ownEndpoints, conversions, skippedPlugins });
 }
 
 /** Sets up the plugins, and sends each of their reviews to the parent process. */
@@ -124,7 +127,12 @@ function pickDefined<T, Key extends keyof T>(object: T, keys: readonly Key[]): P
 }
 
 /** Serves the webhooks under `secretPath`, on a free loopback port. */
-async function listen(webhooks: Webhooks, { middleware = [] }: ServerOptions, secretPath: string): Promise<Server> {
+async function listen(
+  webhooks: Webhooks,
+  crdWebhook: Webhooks | undefined,
+  { middleware = [] }: ServerOptions,
+  secretPath: string,
+): Promise<Server> {
   const app = new Koa();
   for (const handler of [...middleware, webhooks.koaMiddleware]) app.use(handler);
   const handle = app.callback();
@@ -133,7 +141,9 @@ async function listen(webhooks: Webhooks, { middleware = [] }: ServerOptions, se
     if (!url.startsWith(secretPath)) return void response.writeHead(404).end();
     // The API server drops a trailing slash, so the path `/` arrives as the secret alone.
     request.url = url.slice(secretPath.length).replace(/^\/?/, "/");
-    void handle(request, response);
+    const [path] = request.url.split("?");
+    if (crdWebhook?.endpoints.some((endpoint) => endpoint.path === path)) crdWebhook.nodeHandler(request, response);
+    else void handle(request, response);
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -49,6 +49,8 @@ export type FromWorker =
       readonly requirements: Requirements;
       readonly port: number;
       readonly endpoints: readonly WebhookEndpoint[];
+      /** The webhooks that `gatewright dev` adds for its own use. */
+      readonly ownEndpoints: readonly WebhookEndpoint[];
       readonly conversions: readonly ConversionEndpoint[];
       /** The plugins that only reconcile, if the cluster isn't local. */
       readonly skippedPlugins: readonly string[];
