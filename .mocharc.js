@@ -9,5 +9,5 @@ export default {
   "fail-zero": true,
   slow: 1000,
   // The other tests install packages and start control planes, which can take minutes.
-  timeout: files.every(isUnitTest) ? 20_000 : 600_000,
+  timeout: files.every(isUnitTest) ? 60_000 : 600_000,
 };

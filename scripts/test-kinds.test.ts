@@ -9,9 +9,9 @@ function getTimeout(...args: string[]): number {
 }
 
 describe("the timeout of a test", () => {
-  it("is 20 seconds in a run of unit tests", function () {
+  it("is a minute in a run of unit tests", function () {
     expect(this.timeout()).to.equal(getTimeout(...process.argv.slice(2)));
-    expect(getTimeout("scripts/*.test.ts")).to.equal(20_000);
+    expect(getTimeout("scripts/*.test.ts")).to.equal(60_000);
   });
 
   for (const file of ["test/e2e/src/readme/tour.test.ts", "tools/cli/src/main.slow.test.ts", "tools/site/*.test.ts"]) {
