@@ -229,12 +229,6 @@ describe("runHandler(plugin, phase, request, scope) with several matching hooks"
       await setImmediate();
       expect({ code: error?.code, hasStarted }).to.deep.equal({ code: "GW_PLUGIN_TIMEOUT", hasStarted: false });
     });
-
-    it(`starts no further ${phase} hook after one has returned false`, async () => {
-      let hasStarted = false;
-      await runHooks(phase, [() => false, () => void (hasStarted = true)]);
-      expect(hasStarted).to.equal(false);
-    });
   }
 });
 

@@ -85,7 +85,8 @@ export async function runHandler(
 }
 
 /**
- * Calls the hooks that match a request, until one returns an invalid value. Returns that value, as a single hook would.
+ * Calls the hooks that match a request, and returns the first invalid return value, as a single hook would. Later hooks
+ * still run after such a value, so that their denials apply.
  *
  * @param signal - aborts when the handler times out. `aroundHandler` can replace the signal of `context`.
  */
@@ -96,12 +97,14 @@ async function callInSequence(
   context: ReviewContext,
   signal: AbortSignal,
 ): Promise<unknown> {
+  let invalid: unknown;
   for (const hook of hooks) {
+    if (signal.aborted) break;
     if (!matchesAnyRule(hook.rules, request)) continue;
     const returned = await hook.handle?.(request, context);
-    if (signal.aborted || findReturnIssue(returned, request, phase) !== undefined) return returned;
+    if (invalid === undefined && findReturnIssue(returned, request, phase) !== undefined) invalid = returned;
   }
-  return undefined;
+  return invalid;
 }
 
 /** Returns whether a hook runs any of the plugin's code, which it doesn't for an exempt user or a version mismatch. */
