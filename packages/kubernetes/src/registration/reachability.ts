@@ -97,8 +97,8 @@ export async function findReachabilityError(
 }
 
 /**
- * Returns whether an error of `findReachabilityError` means that the probe cannot run, because RBAC, a policy or another
- * server's webhook rejects it. Returns false if the API server is only unavailable.
+ * Returns whether an error of `findReachabilityError` means that the probe cannot run, because RBAC, a policy or
+ * another server's webhook rejects it. Returns false if the API server is only unavailable.
  * @internal
  */
 export function isProbeRejected(error: unknown): error is Error {
