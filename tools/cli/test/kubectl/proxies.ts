@@ -5,6 +5,12 @@ import { createServer as createHttpsServer, type ServerOptions } from "node:http
 import { type AddressInfo, connect, createServer as createTcpServer, type Server as TcpServer } from "node:net";
 import { type Duplex, pipeline } from "node:stream";
 
+/**
+ * Delays the first response in a tunnel, as a network does. Node.js 24.24 fails a request with "socket hang up" if an
+ * agent's new socket already has unread data one tick later, which happens on loopback when the machine is busy.
+ */
+const LATENCY_MS = 100;
+
 export const PROXY_LOGIN = { username: "me", password: "p@ss:word" };
 
 export interface Proxies {
@@ -20,7 +26,8 @@ export async function startProxies(tls: ServerOptions): Promise<Proxies> {
   const servers: TcpServer[] = [];
   const tunnel = (name: string, client: Duplex, port: number) => {
     used.add(name);
-    pipeline(client, connect(port, "127.0.0.1"), client, () => {});
+    client.pause();
+    setTimeout(() => pipeline(client, connect(port, "127.0.0.1"), client, () => {}), LATENCY_MS);
   };
   const listen = async (server: TcpServer) => {
     servers.push(server);
