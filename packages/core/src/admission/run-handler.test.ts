@@ -50,7 +50,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
 
   it("closes the connection of a hanging call when another call in Promise.all fails", async () => {
     const responses: ServerResponse[] = [];
-    await using backend = createServer((_request, response) => {
+    const backend = createServer((_request, response) => {
       if (responses.push(response) === 2) response.destroy();
     });
     await once(backend.listen(0, "127.0.0.1"), "listening");
@@ -63,7 +63,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     try {
       await once(responses[0] as ServerResponse, "close", { signal: AbortSignal.timeout(10_000) });
     } finally {
-      backend.closeAllConnections();
+      backend.close().closeAllConnections();
     }
   });
 
