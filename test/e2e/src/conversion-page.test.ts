@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Conversion, createServer, definePlugin, type Server, type VersionConverter } from "@gatewright/core";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
-import { assertRoundTrip } from "@gatewright/testing";
+import { assertRoundTrip, convertObject } from "@gatewright/testing";
 import { type ControlPlane, registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -124,8 +124,11 @@ describe("the conversion in docs/conversion.md that changes the type of a field"
 
   before(async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
-    const text = { type: "string" };
-    const schedules = { v1: text, v2: { type: "object", properties: { minute: text, hour: text } } };
+    const part = { type: "string", pattern: "^[^ ]+$" };
+    const schedules = {
+      v1: { type: "string", pattern: "^[^ ]+( [^ ]+){4}$" },
+      v2: { type: "object", properties: { minute: part, hour: part } },
+    };
     const versions = Object.entries(schedules).map(([name, schedule]) => {
       const openAPIV3Schema = { type: "object", properties: { spec: { type: "object", properties: { schedule } } } };
       return { name, served: true, storage: name === "v1", schema: { openAPIV3Schema } };
@@ -170,6 +173,12 @@ describe("the conversion in docs/conversion.md that changes the type of a field"
   it("rejects a string in v2", async () => {
     expect((await create(CHECKED, "v2", "0 3 * * *")).text).to.include("spec.schedule must be an object in v2");
     expect(await getStored(CHECKED, "a")).to.equal(undefined);
+  });
+
+  it("throws on a value that the schema rejects, instead of completing or truncating it", () => {
+    const convert = (from: string, schedule: unknown, to: string) => () =>
+      convertObject(conversions.get(CHECKED) as Conversion, task(CHECKED, from, schedule), to);
+    for (const schedule of ["@daily", "0 3", "0 0 3 * * *"]) expect(convert("v1", schedule, "v2")).to.throw("five");
   });
 
   it("would store an invented schedule without the type check", async () => {
