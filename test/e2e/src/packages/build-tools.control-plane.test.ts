@@ -240,6 +240,29 @@ describe(`${PAGE}, with the packed packages`, () => {
     await expectHostNetworkDenied(await start(folder, "dist/app.js"));
   });
 
+  it("keeps the types of cluster reads with the oldest supported TypeScript and skipLibCheck", async () => {
+    const { typeScriptVersion } = JSON.parse(readFileSync("packages/core/package.json", "utf8"));
+    expect(readFileSync(PAGE, "utf8")).to.include(`| \`commonjs\` | ${typeScriptVersion} or later |`);
+    const source = `
+      import { definePlugin } from "@gatewright/core";
+      export default definePlugin({
+        name: "reader",
+        reads: { "v1/namespaces": ({ metadata }) => ({ team: metadata.labels?.["team"] }) },
+        validate: {
+          on: { "v1/pods": ["CREATE"] },
+          async handle({ namespace }, { cluster, deny }) {
+            const kept = await cluster.get("v1/namespaces", namespace);
+            // @ts-expect-error: the plugin keeps no such field
+            deny(kept?.tier);
+            deny(kept?.team ?? "");
+          },
+        },
+      });`;
+    writeFileSync(join(writeRecipe("oldest", "commonjs", []), "reader.ts"), source);
+    const options = "--noEmit --strict --skipLibCheck --module commonjs --target es2022 --types node";
+    await runShell(`npx --yes --package typescript@${typeScriptVersion} tsc ${options} *.ts`, "oldest");
+  });
+
   it("runs PluginTester in vitest", async () => {
     writeRecipe("vitest", "module", ["no-host-network.test.ts"]);
     const output = await runShell(`NO_COLOR=1 ${findCommand("npx vitest")}`, "vitest");
