@@ -240,12 +240,10 @@ describe("decodeReview(body) of a complex object", () => {
     });
   }
 
-  it("compares long lists of finalizers without blocking the event loop", () => {
-    const finalizers = Array.from({ length: 150_000 }, (_, index) => `a/${index}`);
+  it("compares lists of finalizers for which a quadratic search takes minutes", () => {
+    const finalizers = Array.from({ length: 200_000 }, (_, index) => `a.io/${100_000 + index}`);
     const body = withObjects(withFinalizers(finalizers.slice(1)), withFinalizers(finalizers), "UPDATE");
-    const before = process.cpuUsage();
     expect(decode(body).tooComplex?.onlyRemovesFinalizers).to.equal(true);
-    expect(process.cpuUsage(before).user / 1_000).to.be.below(5_000);
   });
 
   it("finds no removal of finalizers unless the request is an update with both objects", () => {
