@@ -74,7 +74,7 @@ export async function checkFirstInstallation(
     return { state: "skipped", reason: error.message };
   }
   if (reason === undefined) return { state: "reached" };
-  // A cloud can exclude the probe's namespace from all webhooks. Don't mistake a deleted or edited webhook for that.
+  // A cloud can exclude the probe's namespace from all webhooks. A deleted or edited webhook looks the same.
   const isExcluded = reason === NOT_CALLED && version !== undefined && version === (await readVersion());
   return { state: isExcluded ? "skipped" : "unreachable", reason };
 }

@@ -9,8 +9,8 @@ const RBAC = "rbac.authorization.k8s.io";
 
 /**
  * Creates a server's namespace in a control plane, gives its ServiceAccount permissions, and returns the path of a
- * kubeconfig that impersonates this account. If plugins shared a user with kubectl, they would mistake the developer's
- * requests for their own.
+ * kubeconfig that impersonates this account. If plugins shared a user with kubectl, they would treat the developer's
+ * requests as their own.
  * @internal
  */
 export async function setUpServiceAccount(
