@@ -110,6 +110,15 @@ describe("serve(options): Promise<Server | undefined>", () => {
     }
   });
 
+  it("resolves to undefined and exits with 1 if setup() starts a timer and then throws", async () => {
+    const plugin =
+      'setup() { setTimeout(() => console.log("still running"), 30_000); throw new Error("no database"); }';
+    const server = await spawnServer({ plugin });
+    expect(await server.ended).to.equal(1);
+    expect(server.err()).to.include("no database");
+    expect(server.out()).to.include("not started").and.not.include("still running");
+  });
+
   it("ends the grace period on a second signal", async () => {
     const server = await spawnServer({ options: LONG_GRACE_PERIOD });
     await waitUntilStarted(server);

@@ -6,7 +6,7 @@ import { type Server, startServer } from "./create-server.ts";
 import type { ServerOptions } from "./options.ts";
 import { DEFAULT_GRACE_SECONDS } from "./shutdown.ts";
 
-/** How long the process gets to exit by itself after the server has closed. */
+/** How long the process gets to exit by itself after the server has closed, or has failed to start. */
 const EXIT_DELAY_MS = 1_000;
 
 const SIGNALS = ["SIGTERM", "SIGINT"] as const;
@@ -24,7 +24,8 @@ const GUIDE = "https://github.com/gatewright/gatewright/blob/main/docs/guides/se
  *
  * With only `webhooks`, the server uses a development certificate and doesn't register them, so no cluster calls it.
  *
- * @returns undefined if the server cannot start. The reason is then printed, and the exit code is 1.
+ * @returns undefined if the server cannot start. The reason is then printed, and the process exits with code 1 within a
+ *   second. To retry or to keep running, use `createServer`.
  */
 export async function serve(options: ServerOptions): Promise<Server | undefined> {
   // Handle signals during startup, because PID 1 of a container ignores those without a listener. Elsewhere, leave
@@ -55,6 +56,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   } catch (error) {
     process.stderr.write(`${formatStartError(error)}\n`);
     process.exitCode = 1;
+    // A plugin whose `setup` has thrown isn't closed, so its timers and sockets would keep the process running.
+    setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();
     return undefined;
   } finally {
     for (const name of startupSignals) process.off(name, abortStartup);
