@@ -12,4 +12,6 @@ export interface PluginResult {
   /** JSON Patch for the object that the plugin's mutator got. */
   readonly changes: readonly PatchOperation[];
   readonly error?: PluginError | undefined;
+  /** Whether the plugin didn't get to validate a Pod template. `denials` and `error` are then those of a mutator. */
+  readonly isTemplateUnchecked?: boolean;
 }

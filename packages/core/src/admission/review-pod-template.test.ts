@@ -263,6 +263,26 @@ describe("the review of Pod templates", () => {
     expect((await review([requireContainers(1)], deployment, {}, other)).kind).to.equal("allow");
   });
 
+  it("allows the workload after an error in a fail-open mutator, and says that it wasn't checked", async () => {
+    const plugins = [plugin("sidecar", { mutate: fails })];
+    const others = { "other.example.com": { failurePolicy: "Ignore", plugins } } as const;
+    const { kind, warnings, unenforced } = await review([denies], deployment, {}, others);
+    expect(kind).to.equal("allow");
+    expect(warnings).to.deep.equal(['tags did not check the Pod template, because the mutator "sidecar" failed']);
+    expect(unenforced[0]?.error).to.include({ plugin: "sidecar" });
+  });
+
+  it("still denies if a fail-open mutator denies before it fails", async () => {
+    const mutate: Handler = (_request, { deny }) => {
+      deny("never");
+      fails();
+    };
+    const { messages } = await review([plugin("a", { mutate, validate() {} })], deployment, {
+      failurePolicy: "Ignore",
+    });
+    expect(messages).to.deep.equal(["never"]);
+  });
+
   it("still denies if the mutators that may not receive the real Pods change nothing", async () => {
     const called: string[] = [];
     const createWebhook = (name: string) => ({

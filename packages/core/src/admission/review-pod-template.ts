@@ -73,6 +73,10 @@ async function reviewPod(
           if (hasFailed && mutator.enforcement === "enforce") {
             affectedBy.add(webhook);
             rejectionResults = attributeToValidators(result, validators);
+            // This error wouldn't stop a real Pod. Don't continue either, because a timeout has used up all the time.
+            if (result.denials.length === 0 && webhook.failurePolicy === "Ignore") {
+              rejectionResults = rejectionResults.map(downgradeToWarn);
+            }
             return "rejected";
           }
           if (result.changes.length > 0) affectedBy.add(webhook);
@@ -102,7 +106,7 @@ function listAppliedMutators({ plugins }: LoadedWebhook, request: AdmissionReque
 function attributeToValidators(result: PluginResult, validators: readonly LoadedPlugin[]): PluginResult[] {
   const samePluginValidators = validators.filter(({ definition }) => definition === result.plugin.definition);
   const affectedValidators = result.denials.length > 0 ? samePluginValidators : validators;
-  return affectedValidators.map((plugin) => ({ ...result, plugin, changes: [] }));
+  return affectedValidators.map((plugin) => ({ ...result, plugin, changes: [], isTemplateUnchecked: true }));
 }
 
 /** Reads a Namespace's labels through a plugin's connection. Returns undefined without a cluster, or after an error. */

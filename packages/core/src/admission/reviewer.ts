@@ -164,9 +164,10 @@ function createReviewer(
 
     if (tooComplex !== undefined) return handleTooComplex(matched, tooComplex);
     if (phase === "mutate") return combineResults(await mutate(matched, request, scope, digits));
-    const results = await validate(matched, request, scope);
-    const templateResults = reviewTemplate === undefined ? [] : await reviewTemplate(request, scope);
-    return combineResults([...results, ...templateResults]);
+    if (reviewTemplate === undefined) return combineResults(await validate(matched, request, scope));
+    // Run both in parallel, so that a hanging plugin for the workload doesn't use up the time of those for its Pods.
+    const results = await Promise.all([validate(matched, request, scope), reviewTemplate(request, scope)]);
+    return combineResults(results.flat());
   }
 
   return { endpoint, review };

@@ -28,14 +28,15 @@ export function reportUnenforced(result: PluginResult): {
   unenforced: UnenforcedResult[];
   warnings: string[];
 } {
-  const { plugin, denials, changes, error } = result;
+  const { plugin, denials, changes, error, isTemplateUnchecked } = result;
   const { name, exception, deniesPods } = plugin;
   const enforcement = plugin.enforcement as "warn" | "audit";
   const unenforced: UnenforcedResult[] = [];
   const warnings: string[] = [];
   const status = exception === undefined ? "(not enforced)" : `(exception ends ${exception.until})`;
   // With `deniesPods`, the plugin is enforced for the workload's Pods, so "(not enforced)" would be wrong.
-  const prefix = deniesPods ? name : `${name} ${status}`;
+  // It would also be misleading if all that happened is that another plugin failed.
+  const prefix = deniesPods || (isTemplateUnchecked && denials.length === 0) ? name : `${name} ${status}`;
   // `forUser` replaces `message` in the user's warning. It can contain values of the object, so it's never logged.
   const add = (
     kind: UnenforcedResult["kind"],
@@ -67,7 +68,10 @@ export function reportUnenforced(result: PluginResult): {
     add("change", `would change: ${describePatch(changes)}`, { forUser });
   }
   if (error !== undefined) {
-    add("error", "failed; the plugin is not enforced, so its error is ignored", { error });
+    const message = isTemplateUnchecked
+      ? `did not check the Pod template, because the mutator "${error.plugin}" failed`
+      : "failed; the plugin is not enforced, so its error is ignored";
+    add("error", message, { error });
   }
   return { unenforced, warnings };
 }
