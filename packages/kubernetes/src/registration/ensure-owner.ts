@@ -7,6 +7,7 @@ import { RULES_ANNOTATION } from "./rollout-roles.ts";
 
 const CLUSTER_ROLES = `${RBAC_GROUP}/v1/clusterroles`;
 const BINDINGS = `${RBAC_GROUP}/v1/clusterrolebindings`;
+const ARGO_CD_TRACKING_ID = "argocd.argoproj.io/tracking-id";
 
 type Connection = Pick<ClusterConnection, "get" | "apply">;
 /** The name and the namespace of the server's Deployment. @internal */
@@ -72,15 +73,17 @@ function assertCanAdopt({ kind, metadata }: KubernetesObject, { namespace }: Ins
   }
 }
 
-/** Sets the owner of an object, and returns a reference to the object. */
+/** Sets the owner of an object, unless that would keep Argo CD from deleting it. Returns a reference to the object. */
 async function setOwner(
   connection: Connection,
   resource: string,
   { apiVersion, kind, metadata }: KubernetesObject,
   owner: OwnerReference,
 ): Promise<OwnerReference> {
-  const { name = "", uid = "", ownerReferences = [] } = metadata ?? {};
-  if (!ownerReferences.some((existing) => existing.uid === owner.uid)) {
+  const { name = "", uid = "", annotations = {}, ownerReferences = [] } = metadata ?? {};
+  // Argo CD leaves an object with an owner to the garbage collector, and the Namespace can outlive the Application.
+  const isLeftToArgoCd = owner.kind === "Namespace" && ARGO_CD_TRACKING_ID in annotations;
+  if (!isLeftToArgoCd && !ownerReferences.some((existing) => existing.uid === owner.uid)) {
     // RBAC allows this write for any rules in the ClusterRole, because only owner references change
     // (`IsOnlyMutatingGCFields` in pkg/registry/rbac). With the uid, a deleted object is not created again.
     const object = { apiVersion, kind, metadata: { name, uid, ownerReferences: [owner] } };

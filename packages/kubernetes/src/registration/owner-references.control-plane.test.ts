@@ -1,4 +1,5 @@
 import type { ClusterConnection, KubernetesObject, Logger, PolicyRule } from "@gatewright/core";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -88,5 +89,65 @@ describe("setting owner references, with the admission plugin OwnerReferencesPer
     expect(await connection.create("v1/configmaps", configMap("b", foreignOwner), options).catch(String)).to.include(
       "grant the RBAC permission to update the owner's finalizers",
     );
+  });
+});
+
+describe("an installation that Argo CD tracks by annotation", () => {
+  const apiVersion = `${RBAC_GROUP}/v1`;
+  const [ROLES, BINDINGS] = [`${apiVersion}/clusterroles`, `${apiVersion}/clusterrolebindings`];
+  const WEBHOOKS = "admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+  const tracked = { ...annotations, "argocd.argoproj.io/tracking-id": "app:rbac/Kind:default/hook" };
+  let plane: ControlPlane;
+  let connection: ClusterConnection;
+  before(async () => {
+    plane = await startControlPlane();
+    connection = await connectCluster({ kubeconfig: plane.kubeconfig });
+  });
+  after(async () => {
+    await connection?.close();
+    await plane?.stop();
+  });
+
+  /** Applies the cluster-scoped RBAC, and then does what a server does when it registers. */
+  async function install(namespace: string, objectAnnotations: Record<string, string>): Promise<void> {
+    const metadata = { name: "hook", annotations: objectAnnotations };
+    const roleRef = { apiGroup: RBAC_GROUP, kind: "ClusterRole", name: "hook" };
+    await connection.apply(ROLES, { apiVersion, kind: "ClusterRole", metadata }, options);
+    const binding = { apiVersion, kind: "ClusterRoleBinding", metadata, roleRef };
+    await connection.apply(BINDINGS, binding, options);
+    const owner = await ensureRegistrationOwner(connection, { ...names, namespace }, deployment);
+    await createRoleUpdater(connection, names, new Set(), silentLogger)(deployment);
+    const configuration = {
+      apiVersion: "admissionregistration.k8s.io/v1",
+      kind: "ValidatingWebhookConfiguration",
+      metadata: { name: "hook", ownerReferences: [owner] },
+    };
+    await connection.apply(WEBHOOKS, configuration, options);
+  }
+
+  const getOwners = async (resource: string, name: string) =>
+    (await connection.get(resource, name))?.metadata.ownerReferences?.map(({ kind }) => kind) ?? [];
+
+  it("is removed without its Namespace or a running replica, and can move to another namespace", async () => {
+    for (const namespace of ["default", "kube-public"]) {
+      await install(namespace, tracked);
+      // Argo CD deletes only the objects that have no owner.
+      for (const [resource, name] of [
+        [BINDINGS, "hook"],
+        [ROLES, "hook-rollout"],
+      ] as const) {
+        expect(await getOwners(resource, name)).to.deep.equal([]);
+        await connection.delete(resource, name);
+      }
+      for (const resource of [ROLES, WEBHOOKS]) {
+        await waitUntil(async () => (await connection.get(resource, "hook")) === undefined, { what: resource });
+      }
+    }
+  });
+
+  it("keeps an owner that the binding already has", async () => {
+    await install("default", annotations);
+    await install("default", tracked);
+    expect(await getOwners(BINDINGS, "hook")).to.deep.equal(["Namespace"]);
   });
 });

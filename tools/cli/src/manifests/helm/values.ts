@@ -99,7 +99,8 @@ tolerations: []
 affinity: {}
 ${configText === undefined ? "" : CONFIG_VALUE}
 # Adds the release's Namespace to the objects. Use this only with helm template, because helm install needs an existing
-# Namespace.
+# Namespace. With Argo CD, prefer it to the CreateNamespace=true sync option, so that the Namespace is part of the
+# Application. If Argo CD tracks resources by label, uninstalling requires that.
 createNamespace: false
 `;
 }
