@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
-import { type ControlPlane, findControlPlane } from "@gatewright/testing/control-plane";
+import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { type Folder, openFolder } from "./test-process.test.ts";
@@ -41,6 +41,24 @@ describe("examples/server/README.md, with a real API server", () => {
     );
     return `${stdout}${stderr}`;
   }
+
+  it("exits without writing if another installation has a Lease, and says how to delete a leftover", async () => {
+    for (const plugin of ["namespace-tenancy", "namespace-quota"]) {
+      const body = { metadata: { name: `gatewright-${plugin}` } };
+      await plane.request("/apis/coordination.k8s.io/v1/namespaces/default/leases", { body });
+      const { code, stderr } = await folder.run(["--kubeconfig", plane.kubeconfig], { PORT: "0" });
+      expect(code).to.equal(1);
+      expect(await shell("kubectl get namespaces,resourcequotas --all-namespaces")).not.to.include("gatewright");
+      expect(await shell(/kubectl delete .*/.exec(stderr)?.[0] ?? "")).to.include("deleted");
+    }
+  });
+
+  // The next test starts the demo again, beside the Leases of this one.
+  it("reconciles in a cluster without an installation", async () => {
+    const demo = await folder.start(["--kubeconfig", plane.kubeconfig]);
+    await waitUntil(async () => (await shell("kubectl get resourcequotas")).includes("gatewright-quota"));
+    await demo.end();
+  });
 
   it("shows the real output of its kubectl commands", async () => {
     await folder.start(["--kubeconfig", plane.kubeconfig, "--host", "127.0.0.1"]);

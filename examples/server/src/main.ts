@@ -50,6 +50,8 @@ const options: ServerOptions = {
   shutdown: { gracePeriodSeconds: 0 },
 };
 if (demo.cluster) options.cluster = () => connectCluster(demo.cluster);
+// In your copy, remove this line. It lets a laptop reconcile, which would undo the work of an installed server.
+if (demo.leaderElection) options.leaderElection = demo.leaderElection;
 
 // Port 0 selects a free port, which the demo prints. In your copy, call `serve(withInspector(options))`.
 const server = await serve(noteInspectorUrl(withInspector(options, 0)));

@@ -55,7 +55,8 @@ const descriptions: Readonly<Record<string, string>> = {
     "reconciles. Default: see the nested keys.",
   "leaderElection.namespace":
     "Namespace of the Leases. It must be the same for all replicas. " +
-    "Default: the pod's namespace; outside of a cluster, the namespace of the context.",
+    "A server that connects with a kubeconfig reconciles only if this is set, so set it only if no other " +
+    "installation runs the same plugins. Default: the Pod's namespace.",
   "leaderElection.identity": "This server's unique identity in the Leases. Default: the hostname plus a random UUID.",
   events: "Records a Kubernetes Event on the workload or namespace for each denied request. Requires `cluster`.",
   inspector:

@@ -1,6 +1,8 @@
 import type { ClusterConnection } from "@gatewright/core";
 
-type Args<Method extends Exclude<keyof ClusterConnection, "url" | "namespace">> = Parameters<ClusterConnection[Method]>;
+type Args<Method extends Exclude<keyof ClusterConnection, "url" | "namespace" | "usesKubeconfig">> = Parameters<
+  ClusterConnection[Method]
+>;
 
 /** A connection implemented as a class, to catch code that spreads a connection or calls its methods unbound. */
 export class ClassConnection implements ClusterConnection {

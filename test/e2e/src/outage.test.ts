@@ -67,6 +67,7 @@ describe("an outage", () => {
       tls: getDevelopmentTls({ plane, folder }),
       shutdown: { gracePeriodSeconds: 0 },
       cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
+      leaderElection: { namespace: "default" },
       ...options,
     });
     servers.push(server);

@@ -13,6 +13,7 @@ import {
 import { type Arguments, parseArguments } from "./arguments.ts";
 import { startEtcdPods } from "./etcd-pods.ts";
 import { getInspectorUrl } from "./inspector-url.ts";
+import { prepareLeaseNamespace } from "./lease-namespace.ts";
 import { MISSING_CONTROLLERS_NOTICE, standInForControllers } from "./missing-controllers.ts";
 import { sendSamples } from "./samples.ts";
 import { formatPath, quote } from "./shell.ts";
@@ -22,6 +23,8 @@ import { takeTour } from "./tour.ts";
 export interface Demo {
   /** Options of `connectCluster`. Undefined without a cluster. */
   readonly cluster: Arguments["cluster"];
+  /** Lets the server reconcile with a kubeconfig. Set only if no other server runs the plugins in that cluster. */
+  readonly leaderElection?: { readonly namespace: string };
   /** The client URLs of etcd, by the names of their Pods. */
   readonly etcdMembers?: Record<string, string>;
   /** The address on which the server listens. */
@@ -40,7 +43,10 @@ export async function startDemo(): Promise<Demo> {
   try {
     const args = parseArguments();
     await assertPortIsFree(args.port);
-    if (args.noCluster || args.cluster) return startWithSamples(args);
+    if (args.noCluster) return startWithSamples(args);
+    if (args.cluster) {
+      return { ...startWithSamples(args), leaderElection: { namespace: await prepareLeaseNamespace(args.cluster) } };
+    }
     return await startWithTour(args).catch((error: unknown) => {
       if (!(error instanceof ControlPlaneUnavailable)) throw error;
       console.log(`Only run-as-nonroot runs. ${error.message}`);
@@ -75,6 +81,7 @@ async function startWithTour({ port }: Arguments): Promise<Demo> {
   const etcd = await startEtcdPods(plane, binaries.etcd);
   return {
     cluster: { kubeconfig: plane.kubeconfig },
+    leaderElection: { namespace: "default" },
     etcdMembers: etcd.clientUrls,
     host: "127.0.0.1",
     port,

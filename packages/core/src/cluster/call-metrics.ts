@@ -46,6 +46,7 @@ export function instrumentConnection(
   return {
     url: connection.url,
     namespace: connection.namespace,
+    usesKubeconfig: connection.usesKubeconfig,
     username: (options) => count("create", SELF_SUBJECT_REVIEWS, () => connection.username(options)),
     listResources: (version, ...args) => count("get", version, () => connection.listResources(version, ...args)),
     get: (resource, ...args) => count("get", resource, () => connection.get(resource, ...args)),

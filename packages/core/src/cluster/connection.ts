@@ -100,6 +100,8 @@ export interface ClusterConnection {
   readonly url: string;
   /** The namespace of the server's Pod. Outside a cluster, it's the kubeconfig context's namespace, or `default`. */
   readonly namespace: string;
+  /** Whether the credentials come from a kubeconfig, and not from the Pod's service account. @internal */
+  readonly usesKubeconfig?: boolean | undefined;
   /** Looks up this connection's username with a `SelfSubjectReview`. The result isn't cached. */
   username(options?: CallOptions): Promise<string>;
   /**

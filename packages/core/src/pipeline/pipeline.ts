@@ -12,6 +12,7 @@ import { createPluginMetrics } from "../metrics/plugin-metrics.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import { startControllers } from "../reconcile/manager.ts";
+import { checkReconcileOptIn } from "../reconcile/opt-in.ts";
 import { createCodeRunner } from "../runtime/code-runner.ts";
 import { describeError, formatCause } from "../runtime/format-cause.ts";
 import { assertSupportedNode } from "../runtime/node-version.ts";
@@ -102,8 +103,10 @@ export interface PipelineOptions {
    * @internal
    */
   started?: Promise<void> | undefined;
-  /** Namespace and identity for the Leases of plugins with `reconcile`. @internal */
+  /** Namespace and identity for the Leases. With a kubeconfig, `reconcile` handlers run only if `namespace` is set. */
   leaderElection?: LeaderElectionOptions | undefined;
+  /** Whether the server has a `registration`. @default false @internal */
+  registersWebhooks?: boolean;
   /**
    * Resources that this server converts, such as `example.com/widgets`. Their caches do not count for `unready`,
    * because the API server can fill them only through a ready server.
@@ -150,16 +153,26 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     aroundCall: options.aroundClusterCall,
   });
   const connected = mapPlugins(withRunners, cluster.connectPlugin);
-  const withState = await setUpPlugins(connected, registry, options).catch(async (error: unknown) => {
+  let reconcile: boolean;
+  let withState: LoadedWebhook[];
+  try {
+    // Check this first, because `setup` can write.
+    reconcile = checkReconcileOptIn(
+      connected.flatMap((webhook) => webhook.plugins),
+      cluster.backend?.connection,
+      options,
+    );
+    withState = await setUpPlugins(connected, registry, options);
+  } catch (error) {
     await cluster.close();
     throw error;
-  });
+  }
   // The watchdog starts after `setup`, which may block the event loop for a long time.
   const stopWatchdog = options.watchdog ? startWatchdog(log) : undefined;
   const webhooks = mapPlugins(withState, attachWatchdog);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   addExceptionMetrics(registry, plugins);
-  const controllers = startControllers(plugins, cluster.backend, { ...options, registry });
+  const controllers = startControllers(plugins, cluster.backend, { ...options, reconcile, registry });
   const close = async (): Promise<void> => {
     await controllers.close();
     await closePlugins(plugins);

@@ -27,7 +27,10 @@ const STOP_TIMEOUT_MS = 5_000;
 export interface LeaderElectionOptions {
   /**
    * The namespace for the Leases. All servers that take part in the same election must use the same namespace.
-   * @default the pod's namespace; outside of a cluster, the namespace of the kubeconfig's context
+   *
+   * A server that connects with a kubeconfig reconciles only if this is set. Set it only if no other installation runs
+   * the same plugins in that cluster, because the two would undo each other's work.
+   * @default the Pod's namespace
    */
   namespace?: string;
   /**

@@ -173,3 +173,49 @@ describe("createServer({ plugins that reconcile })", () => {
     expect((await cluster.list(LEASES)).items).to.deep.equal([]);
   });
 });
+
+describe("a server that connects with a kubeconfig", () => {
+  const start = useServers();
+  const connect = () => ({ ...createFakeCluster({ namespace: "default" }), usesKubeconfig: true });
+  const registration = async () => ({ registeredPaths: () => new Map(), close: async () => {} });
+  const advice = /leaderElection\.namespace only if no other installation runs/;
+
+  for (const leaderElection of [{}, { identity: "laptop" }]) {
+    it(`warns instead of reconciling with leaderElection: ${JSON.stringify(leaderElection)}`, async () => {
+      const { events, plugin } = createRecordingReconciler();
+      const [cluster, log] = [connect(), createRecordingLogger()];
+      const { server } = await start([plugin], { cluster, log, leaderElection });
+      await settled();
+      await server.close();
+      expect(events).to.deep.equal(["setup", "close"]);
+      expect((await cluster.list(LEASES)).items).to.deep.equal([]);
+      const warnings = log.written().filter(({ message }) => advice.test(message));
+      expect(warnings).to.have.length(1);
+      expect(warnings[0]).to.include({ level: "warn", plugin: "reconciler" });
+    });
+  }
+
+  it("fails before setup() if it would register its webhooks", async () => {
+    const { events, plugin } = createRecordingReconciler();
+    const error = await start([plugin], { cluster: connect, registration }).catch((reason: unknown) => reason);
+    expect(error).to.include({ code: "GW_CONFIG_INVALID" });
+    expect(String(error)).to.match(advice).and.include('plugin "reconciler"');
+    expect(events).to.deep.equal([]);
+  });
+
+  it("reconciles if leaderElection.namespace is set", async () => {
+    const { events, plugin } = createRecordingReconciler();
+    await start([plugin], { cluster: connect, registration, leaderElection: { namespace: "default" } });
+    await until("the plugin has reconciled", () => events.length === 2);
+  });
+
+  it("registers without the option if no plugin reconciles", async () => {
+    const reader = definePlugin({
+      name: "reader",
+      reads: { "v1/namespaces": () => true },
+      validate: { on: { "v1/pods": ["CREATE"] }, handle() {} },
+    });
+    const { server } = await start([reader()], { cluster: connect, registration });
+    expect(server.endpoints).to.have.length(1);
+  });
+});

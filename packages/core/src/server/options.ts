@@ -90,7 +90,7 @@ export interface ServerOptions {
    * cluster: () => connectCluster()
    */
   cluster?: ClusterSource;
-  /** Namespace and identity for the Leases of plugins with `reconcile`. */
+  /** Namespace and identity for the Leases. With a kubeconfig, `reconcile` handlers run only if `namespace` is set. */
   leaderElection?: LeaderElectionOptions;
   /** A logger, or the minimum level for the built-in pino logger, which writes to standard output. @default "info" */
   log?: Logger | LogLevel;

@@ -58,6 +58,7 @@ export async function startWebhooks(
     mayBeEmpty: options.mayBeEmpty,
     convertedResources: conversions.map(({ resource }) => resource),
     leaderElection,
+    registersWebhooks: options.registration !== undefined,
     started,
     log: limitSelfTestLog(log),
     // Pass the user's own connection as it is, because the pipeline closes one that it gets from a function.

@@ -11,6 +11,7 @@ import { withTimeout } from "./timeouts.ts";
 export interface ConnectionParts {
   url: string;
   namespace: string;
+  usesKubeconfig?: boolean | undefined;
   client: HttpClient;
   pools: ConnectionPools;
   /** Default timeout of a call. */
@@ -37,6 +38,7 @@ interface SelfSubjectReview {
 export function createConnection({
   url,
   namespace: ownNamespace,
+  usesKubeconfig,
   client,
   pools,
   timeoutMs: defaultTimeoutMs,
@@ -49,6 +51,7 @@ export function createConnection({
   return {
     url,
     namespace: ownNamespace,
+    usesKubeconfig,
     username: (options = {}) => getUsername(transport, options),
     listResources: (apiVersion, options = {}) => listResources(transport, apiVersion, options),
     async get(resource, name, { namespace, ...options } = {}) {

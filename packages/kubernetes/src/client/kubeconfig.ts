@@ -17,6 +17,8 @@ export interface Login {
   readonly description: string;
   /** The context's name. Undefined for a service account. */
   readonly context?: string;
+  /** False or undefined for the Pod's service account, even if a `KubeConfig` has loaded it. */
+  readonly usesKubeconfig?: boolean;
   /** The namespace of the Pod or the context, else `default`, as in kubectl. */
   readonly namespace: string;
   readonly server: string;
@@ -96,6 +98,8 @@ export async function openKubeconfig(
     return {
       description,
       context: name,
+      // `KubeConfig.loadFromCluster`, which `loadFromDefault` calls in a Pod, gives its context this name.
+      usesKubeconfig: !(isLoaded && name === "inClusterContext"),
       namespace: context.namespace || "default",
       server,
       proxyUrl: proxy && normalizeProxyUrl(proxy),

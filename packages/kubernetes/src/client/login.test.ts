@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { GatewrightError } from "@gatewright/core";
+import { KubeConfig } from "@kubernetes/client-node";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type ConnectClusterOptions, findLogin } from "./open-connection.ts";
@@ -92,6 +93,19 @@ describe("findLogin(options)", () => {
     expect((await find()).namespace).to.equal("default");
     await write("account/namespace", "gatewright-system");
     expect((await find()).namespace).to.equal("gatewright-system");
+  });
+
+  it("tells a kubeconfig from the Pod's service account, even if client-node has loaded them", async () => {
+    await writeServiceAccount();
+    const file = await write("a", withContext({}));
+    const [fromFile, fromCluster] = [new KubeConfig(), new KubeConfig()];
+    fromFile.loadFromFile(file);
+    fromCluster.loadFromCluster();
+    const logins = await Promise.all([
+      find(),
+      ...[fromCluster, file, fromFile].map((kubeconfig) => find({ kubeconfig })),
+    ]);
+    expect(logins.map(({ usesKubeconfig = false }) => usesKubeconfig)).to.deep.equal([false, false, true, true]);
   });
 
   it("follows HTTPS_PROXY outside a Pod, but never with the service account", async () => {

@@ -96,6 +96,7 @@ export async function connect(
   return createConnection({
     url,
     namespace,
+    usesKubeconfig: login.usesKubeconfig,
     client: httpClient,
     pools,
     timeoutMs,

@@ -54,6 +54,7 @@ export async function startTestServer(
   const server = await createServer({
     ...toLocalOptions(options, folder),
     ...(hasCluster && { cluster: () => connectCluster({ kubeconfig }) }),
+    leaderElection: { namespace: identity.namespace },
     // This tells the server that the registration below matches its plugins.
     async registration({ unready }) {
       listUnready = unready;
@@ -84,7 +85,7 @@ export async function startTestServer(
 
 /** Replaces the settings that only work in production, or that would affect the test's process. */
 function toLocalOptions(options: ServerOptions, certificateFolder: string): ServerOptions {
-  const { clientCertificates: _clientCertificates, leaderElection: _leaderElection, ...shared } = options;
+  const { clientCertificates: _clientCertificates, ...shared } = options;
   const address = { host: "127.0.0.1", port: 0 };
   return {
     log: "warn",

@@ -16,6 +16,7 @@ import { after, before } from "mocha";
 import { parse } from "yaml";
 import { getSharedCluster } from "../shared-control-plane.ts";
 import { getDevelopmentTls } from "../test-fixture.ts";
+import { namespace as serverNamespace } from "./gatewright-command.ts";
 import { installServerAccount } from "./server-account.ts";
 
 export const NAMESPACES = "/api/v1/namespaces";
@@ -192,6 +193,7 @@ export class InstalledTenancy {
       tls: getDevelopmentTls(await getSharedCluster()),
       shutdown: { gracePeriodSeconds: 0 },
       cluster,
+      leaderElection: { namespace: serverNamespace },
       registration: (context) =>
         registerWebhooks({ url: `https://127.0.0.1:${context.port}`, settleSeconds: 0, ...registration })(context),
       webhooks,

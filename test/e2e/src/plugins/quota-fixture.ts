@@ -13,7 +13,7 @@ import { expect } from "chai";
 import { after, before } from "mocha";
 import { type Cluster, getSharedCluster } from "../shared-control-plane.ts";
 import { getDevelopmentTls } from "../test-fixture.ts";
-import { name as clusterRoleName } from "./gatewright-command.ts";
+import { name as clusterRoleName, namespace as serverNamespace } from "./gatewright-command.ts";
 import { installServerAccount } from "./server-account.ts";
 
 /** Name of the ResourceQuota and the LimitRange that the plugin manages. */
@@ -73,6 +73,7 @@ export function useQuotaBed(): QuotaBed {
         tls: getDevelopmentTls(cluster),
         shutdown: { gracePeriodSeconds: 0 },
         cluster: () => connectCluster({ kubeconfig }),
+        leaderElection: { namespace: serverNamespace },
         webhooks: {
           "quota.example.com": { plugins: [namespaceQuota(config)], failurePolicy: "Fail" },
         },

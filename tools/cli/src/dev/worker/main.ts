@@ -100,13 +100,7 @@ function startWebhooks(
   { cluster, isLocalCluster, log }: DevSettings,
 ): Promise<Webhooks> {
   const devOptions: Parameters<typeof createDedicatedWebhooks>[0] = {
-    ...pickDefined(options, [
-      "leaderElection",
-      "maxRequestBytes",
-      "aroundReview",
-      "aroundHandler",
-      "aroundClusterCall",
-    ]),
+    ...pickDefined(options, ["maxRequestBytes", "aroundReview", "aroundHandler", "aroundClusterCall"]),
     webhooks: options.webhooks,
     // Keep running if every plugin is skipped, because a reload may add another one.
     mayBeEmpty: true,
@@ -116,6 +110,9 @@ function startWebhooks(
     watchdog: options.watchdog ?? true,
   };
   if (options.cluster !== undefined) devOptions.cluster = () => connect(cluster, getServerIdentity(file));
+  if (isLocalCluster) {
+    devOptions.leaderElection = { namespace: getServerIdentity(file).namespace, ...options.leaderElection };
+  }
   // Don't write Events to a shared cluster.
   if (isLocalCluster && options.events === true) devOptions.events = true;
   return createDedicatedWebhooks(recordReviews(devOptions, (review) => send({ type: "review", review })));
