@@ -17,6 +17,11 @@ export function isSentByEtcd({ message }: Error): boolean {
   return message.includes("etcdserver");
 }
 
+/** Returns whether etcd rejected a call because of its user (`ErrGRPCUserEmpty` and others in api/v3rpc/rpctypes). */
+export function isAuthError({ message }: Error): boolean {
+  return /etcdserver: (?:user name is empty|permission denied|invalid auth token)/.test(message);
+}
+
 /** Returns the alarms among the `errors` of a member's status, which have the form "memberID:123 alarm:NOSPACE". */
 export function parseAlarms(errors: readonly string[]): string[] {
   return errors.flatMap((error) => /alarm:\s*(\w+)/.exec(error)?.[1] ?? []);

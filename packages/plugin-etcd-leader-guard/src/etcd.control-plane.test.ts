@@ -4,7 +4,7 @@ import { type EtcdCluster, startEtcd } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { createCa, issuePair } from "../../core/test/company-pki.ts";
-import { type ClusterInput, getConfig } from "../test/guarded-etcd.ts";
+import { type ClusterInput, createClusterWithPods, createGuard, getConfig } from "../test/guarded-etcd.ts";
 import { type Member, withMembers } from "./etcd.ts";
 
 /** Asks the members, and returns for each of them its problem, or "healthy". */
@@ -12,6 +12,13 @@ async function queryHealth(etcd: EtcdCluster, config: Partial<ClusterInput>): Pr
   const describeAll = async (members: readonly Member[]) =>
     members.map((member) => ("problem" in member ? member.problem : "healthy"));
   return withMembers(getConfig(etcd, config), Date.now() + 10_000, describeAll);
+}
+
+async function expectAdviceAboutOptions(etcd: EtcdCluster, config: Partial<ClusterInput>): Promise<void> {
+  const cluster = createClusterWithPods(etcd.members.map(({ name }) => name));
+  const { status } = await createGuard(etcd, cluster, config).deletes("etcd-1");
+  await cluster.close();
+  expect(status?.message).to.include('"members", "tls" or "login"').and.not.include("no quorum");
 }
 
 const healthy = ["healthy", "healthy", "healthy"];
@@ -57,6 +64,16 @@ describe("etcd-leader-guard with etcd client certificates", () => {
     }
   });
 
+  it("points to the options after a wrong scheme, name or user, or without a client certificate", async () => {
+    const members = Object.fromEntries(
+      etcd.members.map(({ name, endpoint }) => [name, endpoint.replace("https", "http")]),
+    );
+    await expectAdviceAboutOptions(etcd, { members });
+    await expectAdviceAboutOptions(etcd, tls(etcd.tls.client, { serverName: "other.example.com" }));
+    await expectAdviceAboutOptions(etcd, tls(etcd.tls.guest));
+    await expectAdviceAboutOptions(etcd, { tls: { caFile: etcd.tls.caFile } });
+  });
+
   it("uses new certificate files without a restart", async () => {
     const files = { certFile: join(etcd.dir, "own.crt"), keyFile: join(etcd.dir, "own.key") };
     await etcd.tls.issueClient(files, { expired: true });
@@ -96,6 +113,8 @@ describe("etcd-leader-guard with etcd password authentication", () => {
     etcd = await startEtcd({ members: 3, auth: true });
   });
   after(() => etcd?.stop());
+
+  it("points to the options if the login is missing", () => expectAdviceAboutOptions(etcd, {}));
 
   it("logs in with the password in passwordFile, and reports a wrong password", async () => {
     const passwordFile = join(etcd.dir, "password");

@@ -5,7 +5,7 @@ import { Channel, type ClientOptions, credentials, InterceptingCall } from "@grp
 import { noop } from "cockatiel";
 import type { Etcd3, IKeyValue, IOptions } from "etcd3";
 import type { ClusterConfig } from "./config.ts";
-import { describeError, isSentByEtcd, parseAlarms } from "./error-text.ts";
+import { describeError, isAuthError, isSentByEtcd, parseAlarms } from "./error-text.ts";
 
 /** The etcd key that records the last allowed deletion. */
 const RECORD_KEY = Buffer.from("/gatewright.dev/etcd-leader-guard/last-deletion");
@@ -47,6 +47,10 @@ export interface UnhealthyMember {
   readonly clusterId?: string;
   /** Whether nothing is listening at the member's URL, as opposed to a busy member that timed out. */
   readonly isStopped?: boolean;
+  /** Whether the member reported its status, but then rejected our user. */
+  readonly isUnauthorized?: boolean;
+  /** For the log: a file from the `tls` or `login` option, and the error code, such as `ENOENT`. */
+  readonly unreadableFile?: { readonly path: string; readonly code: string | undefined };
   readonly alarms?: readonly string[];
   /** The end of a sentence for the user: "is not responding (connect ECONNREFUSED 10.0.0.7:2379)". */
   readonly problem: string;
@@ -115,7 +119,7 @@ export async function withMembers<T>(
     clients.push(client);
     if (config.login) {
       const { username: name, passwordFile } = config.login;
-      const password = (await readFile(passwordFile, "utf8")).trim();
+      const password = (await readCredentialFile(passwordFile)).toString().trim();
       // Authenticate manually, because etcd3's `auth` option leaks a connection on each login.
       ({ token } = await client.auth.authenticate({ name, password }));
     }
@@ -128,6 +132,11 @@ export async function withMembers<T>(
   } finally {
     for (const client of clients) client.close();
   }
+}
+
+/** Adds the `path` to every error, because Node.js omits it for `EISDIR`. */
+function readCredentialFile(path: string): Promise<Buffer> {
+  return readFile(path).catch((error: Error) => Promise.reject(Object.assign(error, { path })));
 }
 
 async function readClientOptions({ tls }: ClusterConfig, url: string): Promise<Omit<IOptions, "hosts">> {
@@ -144,7 +153,7 @@ async function readTlsOptions(tls: ClusterConfig["tls"], url: string): Promise<C
   // `hostname` keeps the brackets around an IPv6 address.
   const name = tls?.serverName ?? new URL(url).hostname.replace(/^\[|\]$/g, "");
   const files = [tls?.caFile, tls?.keyFile, tls?.certFile];
-  const [ca, key, cert] = await Promise.all(files.map(async (file) => (file ? readFile(file) : undefined)));
+  const [ca, key, cert] = await Promise.all(files.map(async (file) => (file ? readCredentialFile(file) : undefined)));
   // Like etcdctl, trust a CA even if it's an intermediate.
   const secureContext = createSecureContext({ ca, key, cert, allowPartialTrustChain: true });
   const sslCredentials = credentials.createFromSecureContext(secureContext, {
@@ -196,6 +205,11 @@ async function queryMember(
     };
   } catch (error) {
     const reason = describeError(error);
+    const { path, code } = error as NodeJS.ErrnoException;
+    if (path !== undefined) return { pod, unreadableFile: { path, code }, problem: `was not queried (${reason})` };
+    if (id !== undefined && isAuthError(error as Error)) {
+      return { pod, id, clusterId, alarms, isUnauthorized: true, problem: `rejects the guard's user (${reason})` };
+    }
     if (id !== undefined) return { pod, id, clusterId, alarms, problem: `has no quorum (${reason})` };
     const { GRPCUnavailableError } = await importEtcd3();
     const isStopped = error instanceof GRPCUnavailableError && !isSentByEtcd(error);

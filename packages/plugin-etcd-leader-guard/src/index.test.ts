@@ -1,4 +1,5 @@
 import { mock } from "node:test";
+import { createWebhooks } from "@gatewright/core";
 import { admit, createFakeCluster, createPipeline, deletes, evicts, PluginTester } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
@@ -65,7 +66,6 @@ PluginTester.run("etcd-leader-guard when etcd is unreachable", guard, {
       config,
     },
     { name: "the eviction of a Pod that no longer exists", request: evicts(createPod("etcd-4")), config },
-    { name: "the deletion of a terminated Pod", request: deletes(createPod("etcd-1")), config },
     {
       name: "the eviction of a Pod with the break-glass annotation",
       request: evicts(createPod("etcd-2")),
@@ -151,6 +151,18 @@ PluginTester.run("etcd-leader-guard when etcd is unreachable", guard, {
   ],
 });
 
+// Not a case above, because PluginTester expects the same warnings in a dry run.
+describe("etcd-leader-guard for a terminated Pod, when etcd is unreachable", () => {
+  it("allows the deletion, and says why in a dry run", async () => {
+    const connect = () => createFakeCluster({ objects: [...namespaces, ...pods] });
+    const review = (dryRun: boolean) =>
+      admit([guard(config)], deletes(createPod("etcd-1"), { dryRun }), { cluster: connect });
+    expect(await review(false)).to.deep.include({ allowed: true, warnings: [] });
+    const warnings = ['etcd cluster "main": pod etcd-1 has terminated, and no member is serving reads.'];
+    expect(await review(true)).to.deep.include({ allowed: true, warnings });
+  });
+});
+
 describe("etcd-leader-guard's webhook", () => {
   it("must receive the requests in etcd's namespace, so that a registration can't exclude it", async () => {
     const connection = createFakeCluster({ objects: namespaces });
@@ -159,6 +171,99 @@ describe("etcd-leader-guard's webhook", () => {
     await close();
     await connection.close();
     expect(reviewers.get("/validate/etcd.example.com")?.endpoint.mustReceive?.namespaces).to.deep.equal(["etcd"]);
+  });
+});
+
+describe("etcd-leader-guard with a wrong configuration", () => {
+  const unlisted = createPod("kamaji-etcd-0");
+  const cleanups: (() => Promise<void>)[] = [];
+  afterEach(async () => {
+    mock.restoreAll();
+    for (const close of cleanups.splice(0)) await close();
+  });
+
+  async function start(objects: ReturnType<typeof createPod>[], clusters: ClusterInput[] = [cluster]) {
+    const connection = createFakeCluster({ objects: [...namespaces, ...objects] });
+    const log = createRecordingLogger();
+    const webhooks = { "etcd.example.com": { plugins: [guard({ clusters })] } };
+    const pipeline = await createPipeline({ webhooks, cluster: connection, log });
+    cleanups.push(pipeline.close, () => connection.close());
+    return { pipeline, connection, getLogged: () => log.written().filter(({ level }) => level === "warn") };
+  }
+
+  it("warns for each deletion if no listed member has a Pod, and logs that once a minute", async () => {
+    const { pipeline, getLogged } = await start([unlisted]);
+    for (const request of [deletes(unlisted), evicts(unlisted), deletes(unlisted, { dryRun: true })]) {
+      const { allowed, warnings } = await admit(pipeline, request);
+      expect(allowed).to.equal(true);
+      expect(warnings.join()).to.match(/^etcd cluster "main" is not guarded.*etcd is stopped, or "members" is wrong/);
+    }
+    expect(getLogged()).to.have.length(1);
+    const later = Date.now() + 60_000;
+    mock.method(Date, "now", () => later);
+    await admit(pipeline, deletes(unlisted));
+    expect(getLogged()).to.have.length(2);
+  });
+
+  it("warns only about the cluster that has no Pods", async () => {
+    const events = { ...cluster, name: "events", members: { "events-0": "http://127.0.0.1:1" } };
+    const { pipeline } = await start([unlisted, createPod("etcd-1")], [cluster, events]);
+    expect((await admit(pipeline, deletes(unlisted))).warnings.join())
+      .to.include('"events"')
+      .and.not.include('"main"');
+  });
+
+  it("doesn't warn for cleanup controllers, terminating Pods or other namespaces", async () => {
+    const terminating = createPod("kamaji-etcd-1");
+    const { pipeline, connection } = await start([unlisted, terminating]);
+    await connection.delete("v1/pods", "kamaji-etcd-1", { namespace: "etcd" });
+    for (const request of [
+      deletes(unlisted, { serviceAccount: "kube-system:namespace-controller" }),
+      deletes(createPod("kamaji-etcd-0", { deletionTimestamp })),
+      deletes(createPod("web", { namespace: "shop" })),
+      evicts(terminating),
+    ]) {
+      expect(await admit(pipeline, request)).to.deep.include({ allowed: true, warnings: [] });
+    }
+  });
+
+  const brokenLists = {
+    fails: () => Promise.reject(new Error("forbidden")),
+    hangs: () => new Promise<never>(() => {}),
+  };
+  for (const [name, list] of Object.entries(brokenLists)) {
+    it(`allows another Pod's deletion without a warning if listing the Pods ${name}`, async () => {
+      const spy = mock.fn(list);
+      const webhooks = await createWebhooks({
+        webhooks: { "etcd.example.com": { plugins: [guard(config)] } },
+        cluster: () => createFakeCluster({ objects: namespaces }),
+        log: "silent",
+        aroundHandler: ({ context }, next) => next({ ...context, cluster: { list: spy } as never }),
+      });
+      cleanups.push(webhooks.close);
+      const outcome = await webhooks.review("/validate/etcd.example.com", deletes(unlisted));
+      expect(outcome).to.deep.include({ kind: "allow", warnings: [] });
+      expect(spy.mock.callCount()).to.equal(1);
+    });
+  }
+
+  const unreadableFiles: Record<string, Partial<ClusterInput>> = {
+    "/missing/password": { login: { username: "root", passwordFile: "/missing/password" } },
+    "/missing/ca.crt": { tls: { caFile: "/missing/ca.crt" } },
+    [import.meta.dirname]: { tls: { caFile: import.meta.dirname } },
+  };
+  it("logs the path of a file that it can't read, and names the options in the denial", async () => {
+    for (const [path, options] of Object.entries(unreadableFiles)) {
+      const { pipeline, getLogged } = await start(
+        [createPod("etcd-0"), createPod("etcd-1")],
+        [{ ...cluster, ...options }],
+      );
+      const { status } = await admit(pipeline, deletes(createPod("etcd-0")));
+      expect(status?.message)
+        .to.match(/network.*"members", "tls" or "login"/)
+        .and.not.include("Wait until");
+      expect(getLogged().map((line) => line["path"])).to.deep.equal([path]);
+    }
   });
 });
 
@@ -305,6 +410,34 @@ describe("etcd-leader-guard when etcd is healthy", () => {
       expect(etcd).to.include({ leaderId: "1", recordCount: 0 });
     });
   }
+
+  it("names the Pod and its role in a warning when it allows a dry run", async () => {
+    const toWarnings = (summary: string) => [`etcd cluster "main": pod ${summary}; 3 of 3 voters are healthy.`];
+    expect((await review(deletes(follower, { dryRun: true }))).warnings).to.deep.equal(
+      toWarnings("etcd-1 is a follower"),
+    );
+    for (const request of Object.values(dryRuns)) {
+      expect((await review(request, { leader: "transfer" })).warnings).to.deep.equal(
+        toWarnings("etcd-0 is the leader"),
+      );
+    }
+    expect((await review(deletes(follower))).warnings).to.deep.equal([]);
+  });
+
+  it("reports no finding for an allowed deletion in warn mode, in audit mode or under an exception", async () => {
+    const plugin = guard({ clusters: [configure()] });
+    const exceptions = [{ namespace: "etcd", reason: "a test", until: "2999-01-01" }];
+    const cases = [
+      [{ plugin, enforcement: "warn" }, deletes(follower)],
+      [{ plugin, enforcement: "audit" }, evicts(follower)],
+      [{ plugin, enforcement: "audit" }, deletes(follower, { dryRun: true })],
+      [{ plugin, exceptions }, deletes(follower)],
+    ] as const;
+    for (const [entry, request] of cases) {
+      const result = await admit([entry], request, { cluster: () => connect() });
+      expect(result).to.deep.include({ allowed: true, warnings: [], auditAnnotations: {} });
+    }
+  });
 
   it("ignores the Pods of another namespace's etcd cluster, although they have the same names", async () => {
     const plugin = guard({ clusters: [configure({ name: "shop", namespace: "shop" }), configure()] });

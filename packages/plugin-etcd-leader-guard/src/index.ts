@@ -2,6 +2,7 @@ import { definePlugin } from "@gatewright/core";
 import { CONFIG, checkConfig, hasMember } from "./config.ts";
 import { importEtcd3, withMembers } from "./etcd.ts";
 import { reviewDeletion, toPod } from "./review-deletion.ts";
+import { findUnguardedClusters } from "./unguarded-clusters.ts";
 
 /** These are never denied, because they remove the Pods of namespaces and nodes that are already deleted. */
 const CLEANUP_CONTROLLERS = [
@@ -14,6 +15,9 @@ const MAX_CONCURRENT_REVIEWS = 10;
 
 /** The share of a review's remaining time that is reserved for sending the response. */
 const RESPONSE_TIME_SHARE = 0.1;
+
+const UNGUARDED = 'is not guarded, because none of its members has a Pod: etcd is stopped, or "members" is wrong';
+const UNGUARDED_LOG_INTERVAL_MS = 60_000;
 
 /** Values of the break-glass annotation that don't exempt a Pod, including the empty string. */
 const BREAK_GLASS_OFF = /^(false|no|0|)$/i;
@@ -33,10 +37,10 @@ export default definePlugin({
     },
   }),
   connects: ({ clusters }) => clusters.flatMap(({ members }) => Object.values(members)),
-  async setup() {
+  async setup({ enforcement }) {
     // Import etcd3 eagerly, so that a bundle without it fails at startup instead of on the first deletion.
     await importEtcd3();
-    return { activeReviews: 0 };
+    return { enforcement, activeReviews: 0, unguardedLoggedAt: new Map<string, number>() };
   },
   validate: {
     // Also review evictions, which delete the Pod without a DELETE request.
@@ -47,12 +51,24 @@ export default definePlugin({
       const { operation, namespace, userInfo, oldObject, dryRun: isDryRun = false } = request;
       // In a deletecollection, the request has no name, so take it from the object.
       const name = request.name || (oldObject?.metadata.name ?? "");
-      const etcdCluster = config.clusters.find(
-        (candidate) => candidate.namespace === namespace && hasMember(candidate, name),
-      );
-      if (etcdCluster === undefined || CLEANUP_CONTROLLERS.includes(userInfo.username ?? "")) return;
+      const etcdClusters = config.clusters.filter((candidate) => candidate.namespace === namespace);
+      if (etcdClusters.length === 0 || CLEANUP_CONTROLLERS.includes(userInfo.username ?? "")) return;
       // The kubelet's last DELETE must be allowed, or the Pod stays Terminating.
       if (oldObject?.metadata.deletionTimestamp) return;
+      const listPods = () => cluster.list("v1/pods", { namespace });
+      const etcdCluster = etcdClusters.find((candidate) => hasMember(candidate, name));
+      if (etcdCluster === undefined) {
+        for (const unguarded of await findUnguardedClusters(etcdClusters, name, listPods, deadline)) {
+          warn(`etcd cluster "${unguarded.name}" ${UNGUARDED}`);
+          if (Date.now() - (state.unguardedLoggedAt.get(unguarded.name) ?? 0) < UNGUARDED_LOG_INTERVAL_MS) continue;
+          state.unguardedLoggedAt.set(unguarded.name, Date.now());
+          log.warn(
+            { cluster: unguarded.name, members: Object.keys(unguarded.members) },
+            `an etcd cluster ${UNGUARDED}`,
+          );
+        }
+        return;
+      }
       const pod = await cluster.get("v1/pods", name, { namespace });
       if (pod === undefined) return;
 
@@ -75,12 +91,19 @@ export default definePlugin({
       }
       state.activeReviews++;
       try {
-        const pods = await cluster.list("v1/pods", { namespace });
+        const pods = await listPods();
         const etcdDeadline = deadline - (deadline - Date.now()) * RESPONSE_TIME_SHARE;
-        const { denial, newLeader } = await withMembers(etcdCluster, etcdDeadline, (members) =>
-          reviewDeletion({ pod, pods, members, config: etcdCluster, isDryRun, deadline: etcdDeadline }),
-        );
+        const { denial, summary, newLeader } = await withMembers(etcdCluster, etcdDeadline, (members) => {
+          const [file] = members.flatMap((member) => ("problem" in member && member.unreadableFile) || []);
+          if (file)
+            log.warn({ cluster: etcdCluster.name, ...file }, 'cannot read a file from the "tls" or "login" option');
+          return reviewDeletion({ pod, pods, members, config: etcdCluster, isDryRun, deadline: etcdDeadline });
+        });
         if (denial !== undefined) denyPod(denial);
+        // Audit mode would record the warning as a finding. Name the Pod, because kubectl prints equal warnings once.
+        if (summary !== undefined && state.enforcement !== "audit" && hasClientAskedForDryRun(request)) {
+          warn(`etcd cluster "${etcdCluster.name}": pod ${name} ${summary}`);
+        }
         if (newLeader !== undefined) {
           log.info({ cluster: etcdCluster.name, from: name, to: newLeader }, "etcd leadership moved");
           warn(`etcd cluster "${etcdCluster.name}": the leadership was moved to ${newLeader}`);
@@ -91,6 +114,18 @@ export default definePlugin({
     },
   },
 });
+
+interface DryRunOptions {
+  readonly dryRun?: readonly string[];
+}
+
+/** Unlike `request.dryRun`, this isn't true for every request in warn mode or under a policy exception. */
+function hasClientAskedForDryRun(request: {
+  readonly options?: DryRunOptions;
+  readonly object: { readonly deleteOptions?: DryRunOptions } | null;
+}): boolean {
+  return [request.options, request.object?.deleteOptions].some((options) => options?.dryRun?.length);
+}
 
 /** Returns why a deletion may skip the check: the Pod's break-glass annotation, or else a group of the user. */
 function findExemption(

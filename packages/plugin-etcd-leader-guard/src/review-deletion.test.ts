@@ -100,6 +100,18 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     );
   });
 
+  it("suspects the network or the options only if no member responds although Pods are ready", async () => {
+    const silent = getNames(3).map((pod) => ({ pod, problem: "is not responding" }));
+    const withoutQuorum = silent.map((member) => ({ ...member, id: member.pod, problem: "has no quorum" }));
+    const options = '"members", "tls" or "login"';
+    expect(await getDenial("etcd-1", silent)).to.include(options);
+    expect(await getDenial("etcd-1", silent, { status: { conditions: [] } })).not.to.include(options);
+    expect(await getDenial("etcd-1", withoutQuorum)).not.to.include(options);
+    // Before etcd 3.6, a member reports its status without a login.
+    const unauthorized = withoutQuorum.map((member) => ({ ...member, isUnauthorized: true }));
+    expect(await getDenial("etcd-1", unauthorized)).to.include(options);
+  });
+
   it("denies the deletion of the only member", async () => {
     expect(await getDenial("etcd-0", [healthy("etcd-0", { voters: ["etcd-0"] })])).to.include(
       "Without it, 0 would be left, and the quorum is 1. Wait until",
@@ -163,7 +175,7 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
 
   it("allows only the deletion of a terminated Pod whose member has stopped, if no member serves reads", async () => {
     const getMembers = (isStopped: boolean) => [{ pod: "etcd-0", isStopped, problem: "is not responding" }];
-    const denial = "no member is serving reads. Pod etcd-0 is not responding. Wait until";
+    const denial = "no member is serving reads. Pod etcd-0 is not responding. Pods are ready, so either";
     for (const status of [{ phase: "Failed" }, { phase: "Succeeded" }]) {
       expect(await getDenial("etcd-0", getMembers(true), { status })).to.equal(undefined);
       expect(await getDenial("etcd-0", getMembers(false), { status })).to.include(denial);
@@ -260,7 +272,9 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
   it("names an alarm that has made the Pods fail their readiness probes", async () => {
     const members = getNames(3).map((pod) => healthy(pod, { alarms: ["NOSPACE"] }));
     const denial = await getDenial("etcd-1", members, { status: { conditions: [] } });
-    expect(denial).to.include("Each member is not ready. etcd has the alarm NOSPACE").and.not.include("Wait until");
+    expect(denial)
+      .to.include("Each member's Pod is not ready. etcd has the alarm NOSPACE")
+      .and.not.include("Wait until");
   });
 
   it("denies the deletion of a leader that does not serve reads, or does not respond at all", async () => {

@@ -24,7 +24,9 @@ const REPEAT_WINDOW_SECONDS = 5;
 /** The pause between two quorum checks after a leadership transfer. */
 const POLL_INTERVAL_MS = 100;
 
-type Pod = ReturnType<typeof toPod>;
+const POD_PROBLEMS = { missing: "does not exist", terminating: "is being deleted", unready: "is not ready" };
+
+export type Pod = ReturnType<typeof toPod>;
 
 export interface Deletion {
   readonly pod: Pod;
@@ -40,6 +42,8 @@ export interface Deletion {
 export interface Verdict {
   /** For the user: the reason why the Pod cannot be deleted now. */
   readonly denial?: string;
+  /** For an allowed dry run: "is a follower; 3 of 3 voters are healthy." */
+  readonly summary?: string;
   /** The Pod of the new leader, if the leadership was transferred. The deletion can still be denied. */
   readonly newLeader?: string;
 }
@@ -61,6 +65,8 @@ interface ClusterHealth {
   /** Why each member doesn't count toward the quorum, by Pod name. Healthy members have no entry. */
   readonly problems: ReadonlyMap<string, string>;
   readonly alarms: readonly string[];
+  /** Whether no member responds to this server although Pods are ready, so etcd itself may be healthy. */
+  readonly isInaccessible: boolean;
 }
 
 /** Reduces a Pod to the fields that the plugin caches. */
@@ -85,9 +91,11 @@ export function toPod({ metadata, status }: DeepReadonly<Kinds["v1/pods"]>) {
  * Unless it's a dry run, this also records the deletion in etcd and, with `leader: transfer`, moves the leadership.
  */
 export async function reviewDeletion(deletion: Deletion): Promise<Verdict> {
-  const { pod, members, config } = deletion;
+  const { pod, members, config, isDryRun } = deletion;
   // Allow deleting a terminated Pod without a quorum, because the StatefulSet can't replace it until then.
-  if (!members.some((member) => "term" in member) && hasTerminated(pod, members)) return {};
+  if (!members.some((member) => "term" in member) && hasTerminated(pod, members)) {
+    return isDryRun ? { summary: "has terminated, and no member is serving reads." } : {};
+  }
   const quorum = checkQuorum(deletion);
   if ("denial" in quorum) return quorum;
   const { successor, outgoingLeader, summary } = quorum;
@@ -99,7 +107,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Verdict> {
 
   const { denial, newLeader } = await commitDeletion(deletion, quorum);
   if (denial !== undefined) return { denial: `${summary} ${denial}` };
-  if (newLeader === undefined) return {};
+  if (newLeader === undefined) return isDryRun ? { summary } : {};
   const lateDenial = await confirmAfterTransfer(deletion);
   if (lateDenial === undefined) return { newLeader };
   const outcome = `The leadership was moved to ${newLeader}, but the Pod can't be deleted yet.`;
@@ -199,7 +207,10 @@ function assessHealth(members: readonly Member[], pods: readonly Pod[]): Cluster
   }
   // Prefer the latest member's alarms, because a member without a quorum may not know that one was disarmed.
   const alarms = [...new Set(latest?.alarms ?? members.flatMap((member) => member.alarms ?? []))];
-  return { responsive, latest, problems, alarms };
+  const isInaccessible =
+    members.every((member) => "problem" in member && (member.id === undefined || member.isUnauthorized)) &&
+    [...problems.values()].some((problem) => !isPodProblem(problem));
+  return { responsive, latest, problems, alarms, isInaccessible };
 }
 
 /** Returns the Pod names of each etcd cluster that the members report, starting with the largest. */
@@ -245,22 +256,31 @@ function formatSplitDenial(pod: Pod, clusters: readonly (readonly string[])[]): 
 }
 
 /** Describes what is wrong with the cluster, and what the user can do about it. */
-function formatAdvice({ latest, problems, alarms }: ClusterHealth, memberCount: number): string {
+function formatAdvice({ latest, problems, alarms, isInaccessible }: ClusterHealth, memberCount: number): string {
   const distinctProblems = [...new Set(problems.values())];
   const allHaveSameProblem = memberCount > 1 && problems.size === memberCount && distinctProblems.length === 1;
   const sentences = allHaveSameProblem
-    ? [`Each member ${distinctProblems[0]}.`]
+    ? distinctProblems.map((problem) => `Each ${isPodProblem(problem) ? "member's Pod" : "member"} ${problem}.`)
     : [...problems].map(([podName, problem]) => `Pod ${podName} ${problem}.`);
   if (latest && latest.voters.length > memberCount) {
     sentences.push(`List all ${latest.voters.length} voters in the "members" option, or remove old members from etcd.`);
   }
-  sentences.push(
-    alarms.length > 0
-      ? `etcd has the alarm ${alarms.join(" and ")}, so it rejects writes until you fix the cause and run ` +
-          "etcdctl alarm disarm."
-      : "Wait until the other members are healthy.",
-  );
+  if (alarms.length > 0) {
+    const remedy = "fix the cause and run etcdctl alarm disarm";
+    sentences.push(`etcd has the alarm ${alarms.join(" and ")}, so it rejects writes until you ${remedy}.`);
+  } else if (isInaccessible) {
+    sentences.push(
+      "Pods are ready, so either the network keeps the webhook server from reaching them, " +
+        'or the "members", "tls" or "login" option is wrong.',
+    );
+  } else {
+    sentences.push("Wait until the other members are healthy.");
+  }
   return sentences.join(" ");
+}
+
+function isPodProblem(problem: string): boolean {
+  return Object.values(POD_PROBLEMS).includes(problem);
 }
 
 function formatOverrideHint(pod: Pod): string {
@@ -316,10 +336,10 @@ async function checkLastDeletion(
 /** Returns the reason why a member does not count for the quorum: "is not ready". Returns undefined if it counts. */
 function findProblem(member: Member, pods: readonly Pod[], latest: ResponsiveMember | undefined): string | undefined {
   const pod = pods.find(({ name }) => name === member.pod);
-  if (pod === undefined) return "does not exist";
-  if (pod.deletionTimestamp) return "is being deleted";
+  if (pod === undefined) return POD_PROBLEMS.missing;
+  if (pod.deletionTimestamp) return POD_PROBLEMS.terminating;
   // A PodDisruptionBudget also counts only ready Pods.
-  if (!pod.isReady) return "is not ready";
+  if (!pod.isReady) return POD_PROBLEMS.unready;
   if ("problem" in member) return member.problem;
   const { leaderId, term } = member;
   const knowsLatestLeader = leaderId !== NO_LEADER && leaderId === latest?.leaderId && term === latest.term;
