@@ -315,14 +315,14 @@ PluginTester.run("run-as-nonroot: warnings", plugin, {
       name: "a Pod with nodeName in which only some containers have a uid, with a warning",
       request: creates(withSpec({ nodeName: "node-1" } as PodSecurity, pod({}, [uid7, {}]))),
       object: withSpec({ nodeName: "node-1" } as PodSecurity, pod(defaults, [uid7, {}])),
-      warnings: [/even if kubectl debug node created it/],
+      warnings: [/on node "node-1"/],
     },
     {
       name: "the Pod of kubectl debug node, with a warning that names a namespace for root",
       request: creates(createPod(debugging)),
       object: debugged,
       warnings: [
-        "run-as-nonroot does not let this Pod run as root, even if kubectl debug node created it. For root, add: --namespace kube-system",
+        `run-as-nonroot does not let this Pod run as root on node "node-1". If it needs root, as a controller's helper or kubectl debug node may, add its namespace to skippedNamespaces, or use --namespace kube-system`,
       ],
     },
     {
@@ -330,7 +330,7 @@ PluginTester.run("run-as-nonroot: warnings", plugin, {
       config: { skippedNamespaces: [] },
       request: creates(createPod(debugging)),
       object: debugged,
-      warnings: [/created it$/],
+      warnings: [/skippedNamespaces$/],
     },
   ],
   allows: [
@@ -468,4 +468,22 @@ PluginTester.run("run-as-nonroot: Windows", plugin, {
     request: creates(withSpec(spec, pod())),
     object: withSpec(spec, pod(defaults)),
   })),
+});
+
+const withGroup = (runAsGroup: number, context: SecurityContext = {}) =>
+  ({ ...context, runAsGroup }) as SecurityContext;
+
+PluginTester.run("run-as-nonroot: runAsGroup", plugin, {
+  patches: [
+    ...[
+      sets("a Pod that gets the default uid", {}, withGroup(2000, defaults)),
+      sets("a Pod with its own group", withGroup(7), withGroup(7, defaults)),
+      sets("a Pod with group 0", withGroup(0), withGroup(0, defaults)),
+      sets("a container with its own group", {}, withGroup(2000, defaults), [withGroup(7)]),
+      sets("a Pod with its own uid", { runAsUser: 7 }, { runAsNonRoot: true, runAsUser: 7 }),
+    ].map((testCase) => ({ ...testCase, config: { runAsGroup: 2000 } })),
+    { ...sets("a Pod that keeps its image's user", {}, imageUser), config: { runAsUser: null, runAsGroup: 2000 } },
+  ],
+  allows: [{ name: "a Pod that sets runAsNonRoot", request: creates(pod(imageUser)), config: { runAsGroup: 2000 } }],
+  rejectsConfig: [{ config: { runAsGroup: -1 }, pointer: "/runAsGroup", message: "must be >= 0" }],
 });

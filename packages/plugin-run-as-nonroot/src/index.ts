@@ -32,6 +32,13 @@ export default definePlugin({
         maximum: MAX_ID,
         default: 1234,
       },
+      runAsGroup: {
+        description: "The gid of pods that get the uid in runAsUser, unless they set their own runAsGroup.",
+        type: "integer",
+        minimum: 0,
+        maximum: MAX_ID,
+        examples: [1234],
+      },
       fsGroup: {
         description: "The group that owns the volumes of pods that set none of runAsNonRoot, runAsUser and fsGroup.",
         type: "integer",
@@ -71,13 +78,14 @@ export default definePlugin({
       spec.securityContext.runAsNonRoot = runAsUser !== 0;
       if (typeof runAsUser === "number") return;
       const hasContainerWithoutUid = containerContexts.some((context) => typeof context.runAsUser !== "number");
-      // A new Pod with `nodeName` typically comes from `kubectl debug node`, whose users expect root, so warn them.
-      if (spec.nodeName && hasContainerWithoutUid) warn(formatNodeDebugWarning(config.skippedNamespaces));
+      // A new Pod with `nodeName` typically works on the node itself, and expects root.
+      if (spec.nodeName && hasContainerWithoutUid) warn(formatNodeWarning(spec.nodeName, config.skippedNamespaces));
       // Set this even if the Pod has no volume claim, because a later webhook can add one.
       if (config.fsGroup !== undefined) spec.securityContext.fsGroup ??= config.fsGroup;
       if (config.runAsUser === null) return;
       // Set the uid at the Pod level, so that containers added later inherit it too.
       spec.securityContext.runAsUser = config.runAsUser;
+      if (config.runAsGroup !== undefined) spec.securityContext.runAsGroup ??= config.runAsGroup;
       const containerWithImageUser = containers.find(
         ({ securityContext }) =>
           securityContext?.runAsNonRoot === true && typeof securityContext.runAsUser !== "number",
@@ -131,9 +139,12 @@ function formatVolumeWarning(volume: string, uid: number): string {
   return `run-as-nonroot runs this Pod as uid ${uid}, which may not be able to write to volume "${volume}"; ${advice}`;
 }
 
-/** Returns a warning for users of `kubectl debug node`, because the new pod will not run as root. */
-function formatNodeDebugWarning(skippedNamespaces: readonly string[]): string {
+/** Returns a warning for a Pod that bypasses the scheduler, such as the helper Pod of a volume provisioner. */
+function formatNodeWarning(node: string, skippedNamespaces: readonly string[]): string {
   const [namespace] = skippedNamespaces;
-  const advice = namespace === undefined ? "" : `. For root, add: --namespace ${namespace}`;
-  return `run-as-nonroot does not let this Pod run as root, even if kubectl debug node created it${advice}`;
+  const alternative = namespace === undefined ? "" : `, or use --namespace ${namespace}`;
+  return (
+    `run-as-nonroot does not let this Pod run as root on node "${node}". If it needs root, as a controller's helper ` +
+    `or kubectl debug node may, add its namespace to skippedNamespaces${alternative}`
+  );
 }
