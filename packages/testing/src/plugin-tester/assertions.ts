@@ -39,7 +39,9 @@ export function findProblem(testCase: ListedCase, admission: AdmissionResult): P
   if (differing.length > 0) {
     const pickDiffering = (outcome: object) =>
       Object.fromEntries(Object.entries(outcome).filter(([key]) => differing.includes(key as never)));
-    const message = `the request was ${allowed ? "allowed" : "denied"}; mismatched: ${differing.join(", ")}`;
+    const isUnexpectedPatch = allowed && testCase.list === "allows" && differing.includes("patch");
+    const hint = isUnexpectedPatch ? "; if the change is intended, move the case from allows to patches" : "";
+    const message = `the request was ${allowed ? "allowed" : "denied"}; mismatched: ${differing.join(", ")}${hint}`;
     return { message, actual: pickDiffering(actual), expected: pickDiffering(expected) };
   }
   if (testCase.list !== "patches") return undefined;

@@ -48,6 +48,11 @@ const issues: Record<string, [handle: Handle, ...texts: string[]]> = {
 };
 
 describe("PluginTester.run(plugin, suite)", () => {
+  it("says to move a case from allows to patches if a mutator changes its object", async () => {
+    const { message } = await getOnlyFailure(wellBehaved, { allows: [creates(pod("web"))] });
+    expect(message).to.match(/mismatched: .*patch.*move the case from allows to patches/);
+  });
+
   for (const [what, [handle, ...texts]] of Object.entries(issues)) {
     it(`reports ${what}`, async () => {
       const validate = { on: pods, sideEffects: "None", handle } as const;
