@@ -37,7 +37,9 @@ describe("the examples in the READMEs of the reference plugins", () => {
     const [{ webhooks }] = await readExamples("run-as-nonroot");
     const { plugins, ...options } = webhooks["pods.example.com"];
     const labels = { app: "db" };
-    const spec = { containers: [{ name: "db", image: "postgres", securityContext: { runAsUser: 0 } }] };
+    const spec = {
+      containers: [{ name: "db", image: "postgres", securityContext: { runAsNonRoot: true, runAsUser: 0 } }],
+    };
     const deployment = {
       apiVersion: "apps/v1",
       kind: "Deployment",

@@ -9,9 +9,9 @@ import { parse } from "yaml";
 import { namespace as serverNamespace } from "./gatewright-command.ts";
 import { NAMESPACES, useInstalledTenancy } from "./installed-tenancy.ts";
 
-/** Returns the documents of the first YAML block in the README that contains a text. */
+/** Returns the documents of the first YAML block in manual-setup.md that contains a text. */
 async function readBlock(text: string) {
-  const file = "../../../../packages/plugin-namespace-tenancy/README.md";
+  const file = "../../../../packages/plugin-namespace-tenancy/docs/manual-setup.md";
   const readme = await readFile(new URL(file, import.meta.url), "utf8");
   const block = [...readme.matchAll(/```yaml\n(.*?)```/gs)].find(([, yaml]) => yaml?.includes(text));
   return (block?.[1] ?? "").split("\n---\n").map((document) => parse(document));
@@ -24,7 +24,7 @@ describe("the namespace-tenancy docs", () => {
   it("list the permissions of the server", async () => {
     const [clusterRole, role] = await readBlock("name: gatewright-namespace-tenancy");
     const description = await describeServer({ webhooks: { "a.example.com": { plugins: [namespaceTenancy()] } } });
-    // The README describes the permissions on Leases in prose, outside of the YAML block.
+    // The page describes the permissions on Leases in prose, outside of the YAML block.
     const rules = description.policyRules.filter(({ resources }: PolicyRule) => resources[0] !== "leases");
     expect(clusterRole.rules).to.have.deep.members(rules);
     expect([...description.namespacedPolicyRules]).to.deep.equal([["", role.rules]]);

@@ -29,14 +29,14 @@ interface BackedUpObject {
   spec?: object;
 }
 
-/** Returns the first code block in a language from the README's section on restoring. */
+/** Returns the first code block in a language from the page on restoring. */
 async function readRestoreBlock(language: string): Promise<string> {
-  const file = new URL("../../../../packages/plugin-namespace-tenancy/README.md", import.meta.url);
-  const pattern = new RegExp(`## Backup and restore\n.*?\`\`\`${language}\n(.*?)\`\`\``, "s");
+  const file = new URL("../../../../packages/plugin-namespace-tenancy/docs/backup-and-restore.md", import.meta.url);
+  const pattern = new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s");
   return pattern.exec(await readFile(file, "utf8"))?.[1] ?? "";
 }
 
-/** Runs the README's command that creates a Namespace from a Velero archive. Returns its error, or "". */
+/** Runs the page's command that creates a Namespace from a Velero archive. Returns its error, or "". */
 async function claimNamespace(namespace: BackedUpObject, target: string): Promise<string> {
   const { plane, folder: cwd } = await getSharedCluster();
   const { name } = namespace.metadata;
@@ -125,7 +125,7 @@ describe("namespace-tenancy and namespace-quota together", () => {
 
   let backup: Awaited<ReturnType<typeof backUp>>;
 
-  before("configure both plugins as in the README, and back up a namespace", async () => {
+  before("configure both plugins as documented, and back up a namespace", async () => {
     const { administrators } = parse(await readRestoreBlock("yaml"));
     const bind = ["create", "clusterrolebinding", "velero", "--clusterrole=cluster-admin", `--user=${VELERO}`];
     await tenancy.plane.kubectl(bind);
@@ -213,7 +213,7 @@ describe("namespace-tenancy and namespace-quota together", () => {
     });
   }
 
-  it("keep restored Secrets from a tenant who has taken the namespace's name, with the README's procedure", async () => {
+  it("keep restored Secrets from a tenant who has taken the namespace's name, with the documented procedure", async () => {
     const readSecret = async (user: string) => (await send(user, `${NAMESPACES}/saved/secrets/password`)).status;
     await deleteNamespace("saved");
     await tenancy.createNamespace("mallory", { name: "saved" });
