@@ -1,6 +1,6 @@
 // Follows the guide in a project that has only the packages that the guide installs, step by step.
 import * as fs from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
 import { ensureDevelopmentCertificate } from "@gatewright/core/tls";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
@@ -93,6 +93,17 @@ describe(PAGE, () => {
       await plane.request("/api/v1/namespaces", { body: { metadata } });
       expect(await machine.sh(curl(port).replace('"default"', '"cni"'))).to.include('"allowed":true');
     });
+  });
+
+  it("compiles after an option with a literal type is added to the webhook", async () => {
+    for (const heading of ["1.", "2."]) {
+      const code = findBlock(heading, "// webhooks.ts").replace("{ plugins:", '{ podTemplates: "warn", plugins:');
+      const usage = 'import { serve } from "@gatewright/core";\nawait serve({ webhooks });';
+      writeFiles(machine.repository, { "options.ts": `${code}\n${usage}` });
+      await machine.sh(
+        `'${resolve("node_modules/.bin/tsc")}' --noEmit --strict --skipLibCheck --module nodenext options.ts`,
+      );
+    }
   });
 
   it("3. passes the unit test and the integration test, without a kubeconfig", async () => {
