@@ -119,6 +119,12 @@ describe("serve(options): Promise<Server | undefined>", () => {
     expect(server.out()).to.include("not started").and.not.include("still running");
   });
 
+  it("keeps running if it's called again right after a failed startup", async () => {
+    const after = "setTimeout(() => process.exit(7), 1_100);";
+    const server = await spawnServer({ before: "await serve({ webhooks: {} });", after });
+    expect(await server.ended).to.equal(7);
+  });
+
   it("ends the grace period on a second signal", async () => {
     const server = await spawnServer({ options: LONG_GRACE_PERIOD });
     await waitUntilStarted(server);

@@ -11,6 +11,9 @@ const EXIT_DELAY_MS = 1_000;
 
 const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 
+/** Exits the process after a failed startup, unless the application calls `serve` again first. */
+let failedStartupTimer: NodeJS.Timeout | undefined;
+
 // until-release
 const GUIDE = "docs/guides/serve.md in your clone of Gatewright";
 /* after-release
@@ -28,6 +31,7 @@ const GUIDE = "https://github.com/gatewright/gatewright/blob/main/docs/guides/se
  *   second. To retry or to keep running, use `createServer`.
  */
 export async function serve(options: ServerOptions): Promise<Server | undefined> {
+  clearTimeout(failedStartupTimer);
   // Handle signals during startup, because PID 1 of a container ignores those without a listener. Elsewhere, leave
   // SIGINT alone, so that Ctrl-C still works if a plugin blocks the event loop.
   const startupSignals = process.pid === 1 ? SIGNALS : (["SIGTERM"] as const);
@@ -57,7 +61,7 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
     process.stderr.write(`${formatStartError(error)}\n`);
     process.exitCode = 1;
     // A plugin whose `setup` has thrown isn't closed, so its timers and sockets would keep the process running.
-    setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();
+    failedStartupTimer = setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();
     return undefined;
   } finally {
     for (const name of startupSignals) process.off(name, abortStartup);
