@@ -170,6 +170,8 @@ export interface ServerRegistration extends Omit<WebhookRegistration, "webhooks"
  * same settings and exclusions as in production, and replaces any registration with the same name. To start and
  * register a project's configuration in one call, use `startTestServer`.
  *
+ * A server that connects with `plane.kubeconfig` runs `reconcile` handlers only if it sets `leaderElection.namespace`.
+ *
  * Also configures the server's conversions in their CustomResourceDefinitions. `unregister` doesn't revert that.
  *
  * @throws Error if there is no CA, if a conversion has no matching CustomResourceDefinition, or as `installWebhooks`
