@@ -47,7 +47,7 @@ export function createImportRules(): IForbiddenRuleType[] {
       comment: "The review and the plugin interface also run in browsers, so they import nothing from Node.",
       severity: "error",
       from: { path: `${coreSource}(?:${reviewFolders.join("|")})/`, pathNot: testFile },
-      to: { path: `${nodeBuiltin}|/prom-client/` },
+      to: { path: `${nodeBuiltin}|/@prometheus-io/client/` },
     },
     {
       name: "no-file-cycle",

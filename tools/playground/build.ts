@@ -12,7 +12,7 @@ import { initialState } from "./src/state.ts";
 const root = import.meta.dirname;
 
 /** Node-only modules that the other packages import. */
-const NODE_ONLY = /^(?:node:|koa$|@koa\/|@kubernetes\/|@peculiar\/|pino$|prom-client$|reflect-metadata$)/;
+const NODE_ONLY = /^(?:node:|koa$|@koa\/|@kubernetes\/|@peculiar\/|pino$|@prometheus-io\/|reflect-metadata$)/;
 
 /** Substitutes two modules for the browser, and lets esbuild tree-shake the Node-only code of the other packages. */
 const withoutNode: Plugin = {

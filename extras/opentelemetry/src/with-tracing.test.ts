@@ -385,7 +385,7 @@ describe("withTracing", () => {
       return JSON.parse(stdout) as string[];
     }
 
-    it("loads only the OpenTelemetry API, which prom-client needs, if tracing is off", async () => {
+    it("loads only the OpenTelemetry API, which @prometheus-io/client needs, if tracing is off", async () => {
       expect(await listPackages({})).to.deep.equal(["@opentelemetry/api"]);
       expect(await listPackages({ tracing: true })).to.include("@opentelemetry/sdk-trace");
     });

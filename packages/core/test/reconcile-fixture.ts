@@ -1,7 +1,7 @@
 // A server's reconcilers with a fake clock.
 import { createFakeCluster } from "@gatewright/testing";
+import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
-import { Registry } from "prom-client";
 import { startPluginCaches } from "../src/cluster/cache.ts";
 import { createScopedCluster } from "../src/cluster/scoped-cluster.ts";
 import type { DeepReadonly, KubernetesObject } from "../src/k8s/object.ts";

@@ -10,7 +10,7 @@ import type { Registration } from "@gatewright/core/config";
 import { type CertificateSource, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 import { withReachability } from "@gatewright/test-helpers";
 import { waitUntil } from "@gatewright/testing/control-plane";
-import { Registry } from "prom-client";
+import { Registry } from "@prometheus-io/client";
 import { CONFIGURATIONS } from "../src/configurations/webhook-configurations.ts";
 import type { RegisterWebhooksOptions } from "../src/registration/registration-settings.ts";
 import { startRegistration } from "../src/registration/run-registration.ts";

@@ -1,4 +1,4 @@
-import { Counter, Gauge, type Registry } from "prom-client";
+import { Counter, Gauge, type Registry } from "@prometheus-io/client";
 import type { Logger } from "../logger.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { type DeclaredRead, getSelections, type ObjectSelection } from "./cluster.ts";

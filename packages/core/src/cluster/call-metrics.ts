@@ -1,4 +1,4 @@
-import { Counter, type Registry } from "prom-client";
+import { Counter, type Registry } from "@prometheus-io/client";
 import { getClusterErrorFields } from "../errors.ts";
 import type { ClusterConnection } from "./connection.ts";
 

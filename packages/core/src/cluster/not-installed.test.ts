@@ -1,6 +1,6 @@
+import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { Registry } from "prom-client";
 import { createFakeClock, settled } from "../../test/fake-clock.ts";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { createScriptedCluster } from "../../test/scripted-cluster.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Counter } from "prom-client";
+import { Counter } from "@prometheus-io/client";
 import { convertObject } from "../conversion/convert-object.ts";
 import type { Conversion, VersionConverter } from "../conversion/define-conversion.ts";
 import { toConversionEndpoint } from "../conversion/endpoint.ts";

@@ -1,7 +1,7 @@
 import type { AddressInfo } from "node:net";
+import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { Registry } from "prom-client";
 import { plugin } from "../../test/reviews.ts";
 import { getPlain, useServers } from "../../test/servers.ts";
 import { closeNow } from "../server/shutdown.ts";

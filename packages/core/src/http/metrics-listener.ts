@@ -1,5 +1,5 @@
 import { createServer, type Server } from "node:http";
-import type { Registry } from "prom-client";
+import type { Registry } from "@prometheus-io/client";
 import { limitConnections, listen } from "./listen.ts";
 
 const MAX_CONNECTIONS = 100;

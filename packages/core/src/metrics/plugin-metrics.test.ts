@@ -1,6 +1,6 @@
+import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { Registry } from "prom-client";
 import { measureKeptMegabytes } from "../../test/kept-memory.ts";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { createPluginMetrics } from "./plugin-metrics.ts";

@@ -1,4 +1,4 @@
-import { Counter, Gauge, Histogram, type Metric, type Registry } from "prom-client";
+import { Counter, Gauge, Histogram, type Metric, type Registry } from "@prometheus-io/client";
 import { GatewrightError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { MetricDeclaration, PluginMetrics } from "./types.ts";

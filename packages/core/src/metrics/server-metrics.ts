@@ -1,4 +1,4 @@
-import { Counter, Histogram, Registry } from "prom-client";
+import { Counter, Histogram, Registry } from "@prometheus-io/client";
 
 // Upper bounds of the buckets in all histograms, in seconds. They are the same as in kube-apiserver's metrics for
 // webhooks, with additional bounds up to 10 ms.

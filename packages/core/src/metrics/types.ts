@@ -42,7 +42,7 @@ export interface PluginHistogram<Label extends string = never> {
 }
 
 /**
- * Creates a plugin's Prometheus metrics, with an API modeled on `prom-client`. Declare all metrics in `setup`.
+ * Creates a plugin's Prometheus metrics, with an API modeled on `@prometheus-io/client`. Declare all metrics in `setup`.
  * Cardinality is limited to 1,000 series per metric and webhook. The server drops further series and logs this once.
  *
  * An invalid declaration throws a GatewrightError with the code `GW_BAD_METRIC`. An invalid value or label throws an

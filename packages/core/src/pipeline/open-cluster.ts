@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import type { Registry } from "prom-client";
+import type { Registry } from "@prometheus-io/client";
 import { type Cache, startPluginCaches } from "../cluster/cache.ts";
 import { type AroundClusterCall, instrumentConnection } from "../cluster/call-metrics.ts";
 import { systemClock } from "../cluster/clock.ts";

@@ -1,4 +1,4 @@
-import { Gauge, Registry } from "prom-client";
+import { Gauge, Registry } from "@prometheus-io/client";
 import type { HandlerObserver } from "../admission/review-scope.ts";
 import { createReviewers, type Reviewer } from "../admission/reviewer.ts";
 import type { AroundClusterCall } from "../cluster/call-metrics.ts";

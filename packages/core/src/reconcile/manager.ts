@@ -1,4 +1,4 @@
-import { Gauge, type Registry } from "prom-client";
+import { Gauge, type Registry } from "@prometheus-io/client";
 import { type Clock, systemClock } from "../cluster/clock.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";

@@ -1,4 +1,4 @@
-import type { Registry } from "prom-client";
+import type { Registry } from "@prometheus-io/client";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ConversionEndpoint } from "../conversion/endpoint.ts";
 import type { Logger } from "../logger.ts";

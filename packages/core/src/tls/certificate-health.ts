@@ -1,4 +1,4 @@
-import { Gauge, type Registry } from "prom-client";
+import { Gauge, type Registry } from "@prometheus-io/client";
 import { readCertificates } from "./certificate.ts";
 import type { CertificateSource } from "./certificate-source.ts";
 import { findTrustError } from "./verify-chain.ts";

@@ -1,7 +1,7 @@
 import type { ConversionEndpoint } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
 import { createRepeatFilter, type RepeatFilter } from "@gatewright/core/diagnostics";
-import { Gauge } from "prom-client";
+import { Gauge } from "@prometheus-io/client";
 import type { LiveConfiguration } from "../configurations/webhook-configurations.ts";
 import { createSyncLoop, type SyncLoop } from "../wait.ts";
 import { addCas, findUntrustingWebhooks, mergeCaBundle } from "./ca-bundle.ts";

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject, WebhookEndpoint } from "@gatewright/core";
 import type { RegistrationContext } from "@gatewright/core/config";
 import { REACHABILITY_PATH, REACHED } from "@gatewright/core/review";
-import { Gauge } from "prom-client";
+import { Gauge } from "@prometheus-io/client";
 import { sleep } from "../wait.ts";
 
 /** Label that only the objects of this check have. Its value is the name of the webhook configurations. */

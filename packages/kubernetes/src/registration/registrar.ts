@@ -1,6 +1,6 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import type { RegistrationContext } from "@gatewright/core/config";
-import { Counter } from "prom-client";
+import { Counter } from "@prometheus-io/client";
 import {
   belongsToInstallation,
   type LiveConfiguration,

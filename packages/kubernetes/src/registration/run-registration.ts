@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Cache, type HeldLease, runWithLease, startCache } from "@gatewright/core/cluster";
 import type { Registration, RegistrationContext } from "@gatewright/core/config";
-import { Gauge } from "prom-client";
+import { Gauge } from "@prometheus-io/client";
 import { checkCustomResources } from "../configurations/check-custom-resources.ts";
 import { checkExclusions } from "../configurations/check-exclusions.ts";
 import { findOutageWarnings } from "../configurations/check-not-enforced.ts";
