@@ -6,7 +6,7 @@ import { findInPath } from "./executables.ts";
 
 /** The minor versions of Kubernetes 1 that Gatewright supports. */
 const OLDEST_MINOR = 30;
-const NEWEST_MINOR = 37;
+const NEWEST_MINOR = 38;
 /** The oldest supported minor version of etcd 3. */
 const OLDEST_ETCD_MINOR = 4;
 

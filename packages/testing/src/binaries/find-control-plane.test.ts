@@ -100,14 +100,14 @@ describe("findControlPlane({ env, log })", () => {
     });
   });
 
-  it("accepts only Kubernetes 1.30 to 1.37 in PATH", async () => {
-    for (const version of ["1.30.0", "1.37.9"]) {
+  it("accepts only Kubernetes 1.30 to 1.38 in PATH", async () => {
+    for (const version of ["1.30.0", "1.38.9"]) {
       const found = await find({ PATH: create(version, names, version) });
       expect(found.versions.kubernetes).to.equal(version);
     }
-    for (const version of ["1.29.9", "1.38.0", "0.0.0"]) {
+    for (const version of ["1.29.9", "1.39.0", "0.0.0"]) {
       const error = await getRejection(find({ PATH: create(version, names, version) }));
-      expect(error.message).to.include("kube-apiserver in PATH is not version 1.30 to 1.37");
+      expect(error.message).to.include("kube-apiserver in PATH is not version 1.30 to 1.38");
     }
   });
 
