@@ -4,7 +4,10 @@ import { BlockList, isIP } from "node:net";
 
 const LOOPBACK = ["127.0.0.0/8", "::1"];
 
-/** Returns the proxy that the environment variables select for a server, or undefined for a direct connection. */
+/**
+ * Returns the proxy that the environment variables select for a server, or undefined for a direct connection.
+ * @internal
+ */
 export function findProxy(server: URL, env: NodeJS.ProcessEnv): string | undefined {
   const read = (name: string) => env[name] || env[name.toLowerCase()] || "";
   const isHttps = server.protocol === "https:";
@@ -21,6 +24,7 @@ export function findProxy(server: URL, env: NodeJS.ProcessEnv): string | undefin
  * Checks the URL of a proxy, and returns it in the form that undici accepts.
  *
  * @throws Error without the URL, which can contain a password
+ * @internal
  */
 export function normalizeProxyUrl(proxy: string): string {
   // Go lets the proxy resolve the host name with either scheme, and so does undici.

@@ -28,8 +28,8 @@ export interface FindControlPlaneOptions {
   /** Receives progress output one line at a time, without the trailing newline. @default console.error */
   log?: (line: string) => void;
   /**
-   * Read for `KUBEBUILDER_ASSETS`, `GATEWRIGHT_SKIP_DOWNLOAD`, `PATH`, `XDG_CACHE_HOME` and `HOME`, and passed to
-   * conda.
+   * Read for `KUBEBUILDER_ASSETS`, `GATEWRIGHT_SKIP_DOWNLOAD`, `PATH`, `XDG_CACHE_HOME`, `HOME`, `HTTPS_PROXY` and
+   * `NO_PROXY`, and passed to conda.
    * @default process.env
    */
   env?: NodeJS.ProcessEnv;
@@ -125,7 +125,10 @@ async function tryDownloads(
   }
   if (!hasInstaller) reasons.push(NO_INSTALLER);
   const remedy = hasInstaller ? "Add the binaries to PATH" : "Install micromamba";
-  return { reasons, advice: `${remedy}, or check the network and delete ${failures.folder} to try again.` };
+  return {
+    reasons,
+    advice: `${remedy}, or check the network and HTTPS_PROXY, and delete ${failures.folder} to try again.`,
+  };
 }
 
 function createOfficialSource(
@@ -135,7 +138,7 @@ function createOfficialSource(
 ): CachedSource {
   const version = `${versions.kubernetes}-etcd-${versions.etcd}`;
   const create = (workspace: string) =>
-    downloadControlPlane(workspace, versions, log, releases).catch(throwDownloadError);
+    downloadControlPlane(workspace, versions, { log, env }, releases).catch(throwDownloadError);
   return {
     source: "cache",
     versions,
@@ -153,7 +156,8 @@ function createEnvtestSource(
   const { kubernetes, etcd } = envtestRelease.versions;
   if (getPlatform().os !== "darwin" || versions.kubernetes !== kubernetes || versions.etcd !== etcd) return undefined;
   const version = `envtest-${kubernetes}-etcd-${etcd}`;
-  const create = (workspace: string) => downloadEnvtest(workspace, log, releases?.envtest).catch(throwDownloadError);
+  const create = (workspace: string) =>
+    downloadEnvtest(workspace, { log, env }, releases?.envtest).catch(throwDownloadError);
   return {
     source: "envtest",
     versions,

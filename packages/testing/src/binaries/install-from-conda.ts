@@ -110,6 +110,8 @@ async function runInstaller(
     const [code] = await once(child, "close");
     if (isStalled) throw new Error(`${name} made no progress for ${stallTimeoutMs / 1000} s`);
     if (code !== 0) {
+      // An installer can print the URL of its proxy, with the password.
+      stderr = stderr.replaceAll(/:\/\/[^\s/]+@/g, "://");
       const lines = stderr.split("\n").filter((line) => line.trim() !== "");
       for (const line of lines.slice(-ERROR_TAIL_LINES)) log(`  ${name}: ${line.trim()}`);
       throw new Error(`${name} could not install the binaries from conda-forge`, { cause: stderr });

@@ -16,7 +16,17 @@ export interface RecentFailures {
 /** Remembers failed downloads for an hour in the user's cache, so that other test processes don't retry them. */
 export function openRecentFailures(env: NodeJS.ProcessEnv): RecentFailures {
   const folder = join(getUserCache(env), "gatewright", "failed-downloads");
-  const getFile = (key: string) => join(folder, createHash("sha256").update(key).digest("hex"));
+  // A user who has corrected the proxy settings shouldn't get the old error. Only the part after any password counts.
+  const proxySettings = ["HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY"]
+    .map((name) => (env[name] || env[name.toLowerCase()])?.replace(/^.*@/s, "@"))
+    .join();
+  const getFile = (key: string) =>
+    join(
+      folder,
+      createHash("sha256")
+        .update(key + proxySettings)
+        .digest("hex"),
+    );
   return {
     folder,
     async get(key) {
