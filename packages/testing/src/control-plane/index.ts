@@ -24,7 +24,7 @@ export {
   type ServerRegistration,
 } from "./register-webhooks.ts";
 export { setUpServiceAccount } from "./service-account.ts";
-export { startControlPlane } from "./start-control-plane.ts";
+export { createSocketDirectory, startControlPlane } from "./start-control-plane.ts";
 export { startTestServer, type TestServerOptions } from "./start-test-server.ts";
 export type {
   InstalledWebhooks,

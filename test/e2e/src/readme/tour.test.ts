@@ -1,7 +1,7 @@
 // Runs the entry point of `npm start`, and compares its tour with README.md.
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
@@ -32,7 +32,10 @@ describe("npm start", () => {
     const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
     const [, main = ""] = / node (\S+)$/.exec(scripts.start) ?? [];
     folder = mkdtempSync(join(tmpdir(), "gatewright-tour-"));
-    const env = { ...process.env, PORT: "0", INIT_CWD: folder };
+    // With this length, the control plane's own socket would just fit, but not those of the demo's etcd.
+    const TMPDIR = join(folder, "x").padEnd(64, "x");
+    mkdirSync(TMPDIR);
+    const env = { ...process.env, PORT: "0", INIT_CWD: folder, TMPDIR };
     demo = spawn(process.execPath, [resolve(main)], { cwd: folder, env });
     for (const stream of [demo.stdout, demo.stderr]) {
       stream.setEncoding("utf8").on("data", (text: string) => (printed += text));

@@ -1,8 +1,12 @@
 import { generateKeyPairSync, randomBytes } from "node:crypto";
-import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { findControlPlane, killOnParentExit, type OrphanGuard } from "@gatewright/testing/control-plane";
+import {
+  createSocketDirectory,
+  findControlPlane,
+  killOnParentExit,
+  type OrphanGuard,
+} from "@gatewright/testing/control-plane";
 import { type ClusterView, createClusterView } from "./cluster.ts";
 import { createEtcdGateway, type EtcdGateway } from "./gateway.ts";
 import { createMember, type Member, type MemberContext } from "./member.ts";
@@ -26,7 +30,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster>
   const names = typeof members === "number" ? Array.from({ length: members }, (_, index) => `etcd-${index}`) : members;
   const { etcd } = await findControlPlane();
 
-  const dir = await mkdtemp(join(await realpath(tmpdir()), "gatewright-etcd-"));
+  const dir = await createSocketDirectory("gatewright-etcd-");
   const guard = killOnParentExit(dir);
   const closers: (() => Promise<void>)[] = [];
   const stop = runOnce(async () => {
