@@ -12,7 +12,7 @@ note: |
   **The default limits also apply when an existing workload replaces its Pods**, and a container that exceeds its memory
   limit is OOM-killed. Compare your limits with `kubectl top pods --containers` first, or set only `requests`.
 
-  The policy skips Pods that set Pod-level `spec.resources`. It never overrides a container's own values, even a limit
+  The policy skips Pods that set a request or limit in `spec.resources`. It never overrides a container's own values, even a limit
   of 0, which means unlimited. To require limits, add [required-resources](required-resources.md).
 allowed:
   - apiVersion: v1

@@ -18,8 +18,20 @@ PluginTester.run(plugin, {
       request: creates(pod({ resources: {} })),
     },
     creates(pod({ resources: own })),
+    {
+      name: "a Pod with a Pod-level limit",
+      request: creates(pod({}, { resources: { requests: {}, limits: own.limits } })),
+    },
   ],
   patches: [
+    ...[{}, { limits: {} }, { requests: {}, limits: {} }].map((resources) => ({
+      name: `a Pod whose Pod-level resources are ${JSON.stringify(resources)}`,
+      request: creates(pod({}, { resources })),
+      object: pod(
+        { resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "256Mi" } } },
+        { resources },
+      ),
+    })),
     {
       name: "containers and init containers without resources",
       request: creates(pod({}, { initContainers: [{ name: "setup" }] })),
