@@ -3,6 +3,9 @@ config:
 note: |
   Network plugins, storage drivers and monitoring agents need host access, which this policy doesn't allow at any level.
   [Exclude their namespaces](../../../docs/registration.md#exclude-a-namespace).
+
+  **The policy can't know the fields of a Kubernetes release after 1.38**, so it allows them until you upgrade
+  Gatewright. Kubernetes' own Pod Security admission does know them, because it's part of the API server.
 allowed:
   - apiVersion: v1
     kind: Pod

@@ -159,3 +159,35 @@ describe("findViolations(pod, level, version)", () => {
     expect(found).to.have.length.within(100, 200);
   });
 });
+
+describe("pod-security: the fields of Kubernetes 1.38", () => {
+  for (const list of ["containers", "initContainers", "ephemeralContainers"]) {
+    for (const version of ["v1.0", "v1.37", "latest"]) {
+      const findFields = (level: "baseline" | "restricted", container: object) => {
+        const spec = { [list]: [{ name: "a", securityContext: safe, ...container }] };
+        return findViolations(pod({ securityContext: safe }, spec) as Pod, level, version).map(({ field }) => field);
+      };
+
+      it(`denies hostCgroupNamespace in ${list} at both levels of ${version}`, () => {
+        for (const level of ["baseline", "restricted"] as const) {
+          expect(findFields(level, { hostCgroupNamespace: true })).to.deep.equal([
+            `spec.${list}[0].hostCgroupNamespace`,
+          ]);
+          expect(findFields(level, { hostCgroupNamespace: false })).to.deep.equal([]);
+        }
+      });
+
+      it(`allows only read-only cgroups in ${list} at the restricted level of ${version}`, () => {
+        const withMode = (mountMode: unknown) => ({ securityContext: { ...safe, cgroupOptions: { mountMode } } });
+        for (const mode of ["Writable", ""]) {
+          expect(findFields("restricted", withMode(mode))).to.deep.equal([
+            `spec.${list}[0].securityContext.cgroupOptions.mountMode`,
+          ]);
+          expect(findFields("baseline", withMode(mode))).to.deep.equal([]);
+        }
+        for (const mode of ["ReadOnly", undefined, null])
+          expect(findFields("restricted", withMode(mode))).to.deep.equal([]);
+      });
+    }
+  }
+});

@@ -20,7 +20,7 @@ export default definePlugin({
         default: "baseline",
       },
       version: {
-        description: "The version of the standard, such as v1.34. latest is v1.37.",
+        description: "The version of the standard, such as v1.34. latest is v1.38.",
         type: "string",
         pattern: "^(latest|v1\\.(0|[1-9][0-9]*))$",
         errorMessage: "must be latest, or a version such as v1.34",

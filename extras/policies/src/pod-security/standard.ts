@@ -1,5 +1,14 @@
 import { type Control, MAX_VIOLATIONS, type Pod, type Violation } from "./control.ts";
-import { hostNamespaces, hostPathVolumes, hostPorts, hostProcesses, probeHosts, volumeTypes } from "./host-access.ts";
+import {
+  cgroupMountModes,
+  hostCgroupNamespaces,
+  hostNamespaces,
+  hostPathVolumes,
+  hostPorts,
+  hostProcesses,
+  probeHosts,
+  volumeTypes,
+} from "./host-access.ts";
 import {
   appArmorProfiles,
   baselineProcMounts,
@@ -21,6 +30,7 @@ import {
 /** The controls of the level `baseline`, each with the first minor version of the standard that has it. */
 const BASELINE: readonly (readonly [since: number, Control])[] = [
   [0, hostNamespaces],
+  [0, hostCgroupNamespaces],
   [0, hostPorts],
   [0, hostPathVolumes],
   [0, hostProcesses],
@@ -37,6 +47,7 @@ const BASELINE: readonly (readonly [since: number, Control])[] = [
 /** The additional controls of the level `restricted`. */
 const RESTRICTED: typeof BASELINE = [
   [0, volumeTypes],
+  [0, cgroupMountModes],
   [8, privilegeEscalation],
   [22, restrictedCapabilities],
   [0, runAsNonRoot],
