@@ -35,7 +35,18 @@ export function packPackages(folder: string): string[] {
   const copy = mkdtempSync(join(tmpdir(), "gatewright-pack-"));
   try {
     const filters = copyWorkspace(copy).map((name) => `--filter=${name}`);
-    const args = ["-y", "pnpm@12.21.0", "-r", ...filters, "pack", "--pack-destination", resolve(folder)];
+    const args = [
+      "--loglevel=error",
+      "-y",
+      "-p",
+      "pnpm@12.21.0",
+      "pnpm",
+      "-r",
+      ...filters,
+      "pack",
+      "--pack-destination",
+      resolve(folder),
+    ];
     execFileSync("npx", args, { cwd: copy, stdio: ["ignore", "ignore", "inherit"] });
   } finally {
     rmSync(copy, { recursive: true });

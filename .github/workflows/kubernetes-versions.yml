@@ -15,3 +15,12 @@ jobs:
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npm run build
       - run: npm run test:kubernetes-versions
+
+  audit:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 24 }
+      - run: npm run audit:dependencies

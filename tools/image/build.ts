@@ -17,7 +17,10 @@ const PACKAGE_FOLDER = /node_modules[/\\](?:@[^/\\]+[/\\])?[^/\\]+$/;
 function install(folder: string): void {
   // Use a flat node_modules without symlinks, so that the server can resolve every plugin by name.
   const deploy = ["--filter=@gatewright/image", "deploy", "--prod", "--config.node-linker=hoisted", folder];
-  execFileSync("npx", ["-y", "pnpm@12.21.0", ...deploy], { cwd: import.meta.dirname, stdio: "inherit" });
+  execFileSync("npx", ["--loglevel=error", "-y", "-p", "pnpm@12.21.0", "pnpm", ...deploy], {
+    cwd: import.meta.dirname,
+    stdio: "inherit",
+  });
 }
 
 /** Recursively removes the packages' tests, files that Node can't run, and empty folders. Keeps all licenses. */

@@ -29,7 +29,7 @@ export function buildCommit(name: string): OtherCheckout {
     mkdirSync(folder, { recursive: true });
     run(REPOSITORY, "git", "archive", "--output", join(folder, "source.tar"), commit);
     run(folder, "tar", "-xf", "source.tar");
-    run(folder, "npx", "-y", PNPM, "install", "--frozen-lockfile");
+    run(folder, "npx", "-y", "-p", PNPM, "pnpm", "install", "--frozen-lockfile");
     run(folder, "npx", "-y", PNPM, "exec", "tsc", "-b", "tsconfig.build.json");
     writeFileSync(marker, "");
   }
