@@ -1,12 +1,17 @@
 import { execFileSync } from "node:child_process";
+import { describeWithGit } from "@gatewright/test-helpers/git";
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { it } from "mocha";
 
 const git = (...args: string[]) => execFileSync("git", args, { encoding: "utf8" }).trim().split("\n");
 
-describe(".gitattributes", () => {
-  it("marks a TypeScript file as generated if and only if the file says so", () => {
-    const generated = git("grep", "--files-with-matches", "^// Generated from .* Do not edit", "--", "*.ts");
-    expect(git("ls-files", ":(attr:linguist-generated)*.ts")).to.have.members(generated);
-  });
-});
+describeWithGit(
+  ".gitattributes",
+  () => {
+    it("marks a TypeScript file as generated if and only if the file says so", () => {
+      const generated = git("grep", "--files-with-matches", "^// Generated from .* Do not edit", "--", "*.ts");
+      expect(git("ls-files", ":(attr:linguist-generated)*.ts")).to.have.members(generated);
+    });
+  },
+  { needsClone: true },
+);

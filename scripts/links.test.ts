@@ -1,8 +1,8 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { listSourceFiles } from "./source-files.ts";
 
 const link = /\]\((?![a-z]+:)([^)#\s]*)(?:#([^)]+))?\)/g;
 
@@ -18,9 +18,8 @@ function getAnchors(text: string): string[] {
 
 describe("the links in Markdown files", () => {
   it("point to existing files and headings", () => {
-    const list = execFileSync("git", ["ls-files", "*.md"], { encoding: "utf8" });
     // The links in the templates are correct in a new project. The reports in interfaces/ are code.
-    const pages = list.split("\n").filter((page) => page && !/\/templates\/|^interfaces\//.test(page));
+    const pages = listSourceFiles().filter((page) => page.endsWith(".md") && !/\/templates\/|^interfaces\//.test(page));
     expect(pages).to.include("README.md");
     const broken = pages.flatMap((page) =>
       [...readFileSync(page, "utf8").matchAll(link)]

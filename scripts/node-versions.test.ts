@@ -4,13 +4,22 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { nodeVersions } from "./node-versions.ts";
+import { listSourceFiles } from "./source-files.ts";
 
 const { oldest, newest } = nodeVersions;
 
-/** Returns the matches in tracked files, as `file:match`. Throws an error if there are none. */
-function findMatches(pattern: string, ...paths: string[]): string[] {
-  const args = ["grep", "--only-matching", "--extended-regexp", "-e", pattern, "--", ...paths];
-  return execFileSync("git", args, { encoding: "utf8" }).trimEnd().split("\n");
+/** Returns the matches in the files whose path matches `paths`, as `file:match`. Fails if there are none. */
+function findMatches(pattern: string, paths: RegExp): string[] {
+  const matches = listSourceFiles()
+    .filter((file) => paths.test(file))
+    .flatMap(
+      (file) =>
+        readFileSync(file, "utf8")
+          .match(new RegExp(pattern, "gm"))
+          ?.map((match) => `${file}:${match}`) ?? [],
+    );
+  expect(matches).not.to.have.length(0);
+  return matches;
 }
 
 describe("the Node.js that we develop on, and pin in generated projects", () => {
@@ -24,7 +33,7 @@ describe("the Node.js that we develop on, and pin in generated projects", () => 
 
 describe("the supported Node.js versions", () => {
   it("start at the oldest one in every package and template", () => {
-    const ranges = findMatches('"node": "[>^].*"', "*package.json");
+    const ranges = findMatches('"node": "[>^].*"', /package\.json$/);
     expect(ranges.filter((range) => !range.endsWith(`">=${oldest}"`))).to.deep.equal([
       // Sigstore's client requires these.
       'extras/plugin-image-signatures/package.json:"node": "^22.22.2 || >=24.15"',
@@ -36,7 +45,7 @@ describe("the supported Node.js versions", () => {
   it("start at the oldest one in documentation and messages", () => {
     const pattern = String.raw`(Node(\.js)?|Node \||Gatewright needs|OLDEST_NODE =) "?[0-9]+\.[0-9]+("| (or|and) (later|newer))`;
     // The changelog also describes older releases.
-    const mentions = findMatches(pattern, ".", ":!CHANGELOG.md");
+    const mentions = findMatches(pattern, /^(?!CHANGELOG\.md$)/);
     expect(mentions.filter((mention) => !mention.includes(oldest))).to.deep.equal([]);
   });
 
@@ -56,7 +65,7 @@ describe("the supported Node.js versions", () => {
     const workflow = parse(readFileSync(".github/workflows/test.yml", "utf8"));
     const matrix: string[] = workflow.jobs["node-versions"].strategy.matrix.node;
     expect([matrix[0], matrix.at(-1)]).to.deep.equal([oldest, newest]);
-    const [row] = findMatches(String.raw`^\| Node \|.*`, "docs/deploying.md");
+    const [row] = findMatches(String.raw`^\| Node \|.*`, /^docs\/deploying\.md$/);
     expect(row).to.include(`| ${oldest}, `).and.include(`, ${newest} |`);
   });
 });

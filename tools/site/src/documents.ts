@@ -1,5 +1,6 @@
 /** Pages from the Markdown files of the repository. */
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
+import { globSync } from "node:fs";
 import { matchesGlob, posix } from "node:path";
 import { getTitle, type Page, ROOT, readRepositoryFile, toBlock } from "./page.ts";
 
@@ -61,10 +62,15 @@ function createRecipeIndex(pages: Page[]): Page {
   };
 }
 
+/** Returns the tracked files, or all of them in an unpacked archive. */
+function listMarkdownFiles(): string[] {
+  const { status, stdout } = spawnSync("git", ["--git-dir=.git", "ls-files", "*.md"], { cwd: ROOT, encoding: "utf8" });
+  if (status === 0) return stdout.split("\n");
+  return globSync("**/*.md", { cwd: ROOT, exclude: ["**/node_modules", "**/dist"] }).toSorted();
+}
+
 export function readDocuments(): Page[] {
-  const files = execFileSync("git", ["ls-files", "*.md"], { cwd: ROOT, encoding: "utf8" });
-  const pages = files
-    .split("\n")
+  const pages = listMarkdownFiles()
     .filter((source) => matchesGlob(source, DOCUMENTS) && !TEMPLATES.test(source))
     .map((source) => {
       const route = toRoute(source);

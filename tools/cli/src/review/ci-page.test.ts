@@ -2,9 +2,10 @@ import { spawnSync } from "node:child_process";
 import { chmod, mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { describeWithGit } from "@gatewright/test-helpers/git";
 import { expect } from "chai";
 import { parse, type TestSuites } from "junit2json";
-import { before, describe, it } from "mocha";
+import { before, it } from "mocha";
 import { parse as parseYaml } from "yaml";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
 import { git } from "../../test/git.ts";
@@ -39,7 +40,7 @@ interface Workflows {
   gitlab: { review: { script: string[] } };
 }
 
-describe("the CI setup in docs/ci.md, for a pull request with one changed field", () => {
+describeWithGit("the CI setup in docs/ci.md, for a pull request with one changed field", () => {
   const folder = useConfigurationFolder();
   let workflows: Workflows;
 

@@ -2,8 +2,9 @@ import { existsSync } from "node:fs";
 import { mkdir, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
+import { describeWithGit } from "@gatewright/test-helpers/git";
 import { expect } from "chai";
-import { before, describe, it } from "mocha";
+import { before, it } from "mocha";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
 import { git } from "../../test/git.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
@@ -31,7 +32,7 @@ spec:
   containers: [{ name: a, image: a }]
 `;
 
-describe("gatewright review --old", () => {
+describeWithGit("gatewright review --old", () => {
   const folder = useConfigurationFolder();
   const repository = () => join(folder.path(), "repository");
 

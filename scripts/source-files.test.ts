@@ -1,0 +1,11 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { listSourceFiles, listUnignoredFiles } from "./source-files.ts";
+
+describe("listUnignoredFiles()", () => {
+  it("finds the tracked files without git, but no dependencies or build output", () => {
+    const files = listUnignoredFiles();
+    expect(files).to.include.members([".ci/run", ...listSourceFiles()]);
+    expect(files.filter((file) => /(?:^|\/)(?:node_modules|dist|\.git)\//.test(file))).to.deep.equal([]);
+  });
+});
