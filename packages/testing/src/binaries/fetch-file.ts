@@ -59,7 +59,7 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
     } else {
       const undici = await importUndici();
       dispatcher = new undici.ProxyAgent(proxy);
-      response = (await undici.fetch(url, { ...init, dispatcher })) as unknown as Response;
+      response = await undici.fetch(url, { ...init, dispatcher });
     }
     if (response.ok) {
       problem = "less than 1 MB";
@@ -69,10 +69,9 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
     await response.body?.cancel();
     location = response.status < 400 && redirects < MAX_REDIRECTS ? response.headers.get("location") : null;
     if (location === null) throw new Error(`${response.status} ${response.statusText}`);
-  } catch (error) {
-    const cause: unknown = controller.signal.reason ?? error;
+  } catch (cause) {
     // `fetch` throws only "fetch failed", and has the actual network error as its cause.
-    const reason = listCauses(cause).findLast(({ message, code }) => message || code);
+    const reason = listCauses(controller.signal.reason ?? cause).findLast(({ message, code }) => message || code);
     // Leave out the rest of the proxy's URL, which can contain a password.
     const route = proxy === undefined ? "" : `, through the proxy ${new URL(proxy).host}`;
     throw new Error(`${url.origin}${url.pathname}${route}: ${reason?.message || reason?.code}`, { cause });
