@@ -62,7 +62,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
     const rejects = (declare: () => unknown, message: RegExp) =>
       expect(declare).to.throw(message).with.property("code", "GW_BAD_METRIC");
     rejects(() => metrics.counter({ name: "a-b", help }), /metric "a-b" of plugin "one": Invalid/);
-    rejects(() => metrics.counter({ name: "a", help, labelNames: ["b-c"] }), /Invalid label name/);
+    rejects(() => metrics.counter({ name: "a", help, labelNames: ["b-c"] }), /label name is invalid/);
     metrics.counter({ name: "twice", help });
     rejects(() => metrics.gauge({ name: "twice", help }), /already been registered/);
   });
