@@ -98,7 +98,7 @@ async function loadSigner(key: KeyObject) {
   const algorithm = { name: "ECDSA", namedCurve: "P-256" };
   return {
     // Loaded on first use, because this takes longer than the rest of startup. It needs the Reflect polyfill.
-    // We also depend on its peers, @peculiar/asn1-schema and asn1js, because Yarn doesn't install peer dependencies.
+    // We stay on version 2, because 3 can't share a process with version 1, which selfsigned and acme-client use.
     x509: await import("reflect-metadata").then(() => import("@peculiar/x509")),
     privateKey: key.toCryptoKey(algorithm, false, ["sign"]),
     publicKey: createPublicKey(key).toCryptoKey(algorithm, true, ["verify"]),

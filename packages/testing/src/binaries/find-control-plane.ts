@@ -20,7 +20,7 @@ const BINARIES = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"
 export interface FindControlPlaneOptions {
   /**
    * Requires exactly these versions, whatever the source.
-   * @default any tested Kubernetes release, and a pinned one for a download
+   * @default any supported Kubernetes release, and a pinned one for a download
    */
   versions?: ControlPlaneVersions;
   /** The base URLs of the releases, for example on a mirror. macOS uses `envtest`. @default the official ones */
@@ -127,7 +127,7 @@ async function tryDownloads(
   const remedy = hasInstaller ? "Add the binaries to PATH" : "Install micromamba";
   return {
     reasons,
-    advice: `${remedy}, or check the network and HTTPS_PROXY, and delete ${failures.folder} to try again.`,
+    advice: `${remedy}, or check the network, HTTPS_PROXY and NO_PROXY, and delete ${failures.folder} to try again.`,
   };
 }
 
