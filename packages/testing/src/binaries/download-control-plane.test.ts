@@ -219,6 +219,23 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
       expect([message, ...lines, ...cached].join()).not.to.include("hunter2");
     });
 
+    it("keeps the password out of the error if a slash in it makes it look like a port", async () => {
+      expect(await getError(viaProxy("12345/x")))
+        .to.include("through the proxy 127.0.0.1:")
+        .and.not.include("alice:12345");
+    });
+
+    it("leaves the process's own fetch with its built-in dispatcher, even before its first use", () => {
+      const script = `
+        const { fetchFile } = await import(${JSON.stringify(import.meta.resolve("./fetch-file.ts"))});
+        await fetchFile("https://mirror.invalid", { env: { HTTPS_PROXY: "127.0.0.1:1" } }).catch(() => {});
+        const undici = await import(${JSON.stringify(import.meta.resolve("undici"))});
+        process.stdout.write(String(globalThis[Symbol.for("undici.globalDispatcher.1")] instanceof undici.Dispatcher));`;
+      expect(execFileSync(process.execPath, ["--input-type=module", "-e", script], { encoding: "utf8" })).to.equal(
+        "false",
+      );
+    });
+
     it("leaves the dispatcher of the process's own fetch alone", () => {
       const script = `
         const { fetchFile } = await import(${JSON.stringify(import.meta.resolve("./fetch-file.ts"))});

@@ -72,8 +72,8 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
   } catch (cause) {
     // `fetch` throws only "fetch failed", and has the actual network error as its cause.
     const reason = listCauses(controller.signal.reason ?? cause).findLast(({ message, code }) => message || code);
-    // Leave out the rest of the proxy's URL, which can contain a password.
-    const route = proxy === undefined ? "" : `, through the proxy ${new URL(proxy).host}`;
+    // Leave out the password. `URL` would take it for the port if it has digits before an unescaped slash.
+    const route = proxy === undefined ? "" : `, through the proxy ${proxy.replace(/^.*(?:@|:\/\/)/s, "")}`;
     throw new Error(`${url.origin}${url.pathname}${route}: ${reason?.message || reason?.code}`, { cause });
   } finally {
     clearTimeout(timer);
@@ -90,6 +90,8 @@ function listCauses(error: unknown): NodeJS.ErrnoException[] {
 /** Imports undici, and undoes a side effect: it can replace the dispatcher of an older Node.js' built-in `fetch`. */
 async function importUndici(): Promise<typeof import("undici")> {
   const key = Symbol.for("undici.globalDispatcher.1");
+  // Node.js installs its dispatcher only when a class of `fetch` is first used.
+  if (!(key in globalThis)) void new Headers();
   const dispatcher: unknown = Reflect.get(globalThis, key);
   const undici = await import("undici");
   if (dispatcher !== undefined) Reflect.set(globalThis, key, dispatcher);
