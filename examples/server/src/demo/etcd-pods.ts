@@ -61,12 +61,12 @@ export async function startEtcdPods(plane: ControlPlane, binary: string): Promis
   await plane.request(`/apis/apps/v1/namespaces/${NAMESPACE}/statefulsets`, { body: STATEFUL_SET });
 
   // The members listen on Unix sockets in `plane.dir`, so they need no free ports. etcd 3.4 accepts only socket names
-  // that look like `host:port`.
+  // that look like `host:port`. The limit on a socket's path may leave only six bytes for its name.
   const members = await Promise.all(
-    POD_NAMES.map(async (name) => {
-      const clientSocket = `${name}-client:0`;
+    POD_NAMES.map(async (name, index) => {
+      const clientSocket = `c${String(index)}:0`;
       const clientUrl = await exposeSocket(join(plane.dir, clientSocket));
-      return { name, clientSocket, clientUrl, peerUrl: `unix://${name}-peer:0` };
+      return { name, clientSocket, clientUrl, peerUrl: `unix://p${String(index)}:0` };
     }),
   );
   const guard = killOnParentExit(plane.dir);

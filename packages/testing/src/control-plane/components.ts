@@ -24,7 +24,7 @@ export interface ComponentContext {
 export const STOP_GRACE_MS = 5_000;
 
 /** The file name of etcd's socket for clients, in the temporary folder of the control plane. */
-const ETCD_SOCKET_NAME = "etcd:0";
+export const ETCD_SOCKET_NAME = "etcd:0";
 
 /** Starts a component of the control plane, such as etcd. Its log is `<dir>/logs/<name>.log`. */
 export function startComponent(

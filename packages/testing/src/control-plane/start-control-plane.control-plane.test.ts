@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -115,19 +115,27 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     }
   });
 
-  it("starts with a TMPDIR that is too long for the path of a Unix socket", async () => {
-    const previous = process.env["TMPDIR"];
-    const dir = mkdtempSync(join(tmpdir(), "gatewright-".padEnd(110, "x")));
-    process.env["TMPDIR"] = dir;
-    try {
-      await using started = await startControlPlane({ controllerManager: false, readyTimeoutMs: 60_000 });
-      expect((await started.request(configMaps)).status).to.equal(200);
-    } finally {
-      if (previous === undefined) delete process.env["TMPDIR"];
-      else process.env["TMPDIR"] = previous;
-      rmSync(dir, { recursive: true, force: true });
-    }
-  });
+  // A sandbox may not be able to write to /tmp, so a TMPDIR as long as macOS's default has to be used.
+  for (const [bytes, isUsed] of [
+    [64, true],
+    [110, false],
+  ] as const) {
+    it(`${isUsed ? "uses" : "falls back to /tmp from"} a TMPDIR of ${bytes} bytes`, async () => {
+      const previous = process.env["TMPDIR"];
+      // `mkdtemp` appends six characters.
+      const dir = mkdtempSync(join(realpathSync("/tmp"), "gatewright-").padEnd(bytes - 6, "x"));
+      process.env["TMPDIR"] = dir;
+      try {
+        await using started = await startControlPlane({ controllerManager: false, readyTimeoutMs: 60_000 });
+        expect((await started.request(configMaps)).status).to.equal(200);
+        expect(started.dir.startsWith(dir)).to.equal(isUsed);
+      } finally {
+        if (previous === undefined) delete process.env["TMPDIR"];
+        else process.env["TMPDIR"] = previous;
+        rmSync(dir, { recursive: true, force: true });
+      }
+    });
+  }
 
   it("says in one line what is missing without kube-controller-manager, and still accepts Pods", async () => {
     const { folder, etcd, kubeApiserver, kubectl } = await findControlPlane();

@@ -9,15 +9,20 @@ import { ControlPlaneUnavailable, findControlPlane } from "../binaries/find-cont
 import { killOnParentExit } from "../binaries/orphan-guard.ts";
 import { waitUntil } from "../binaries/wait-until.ts";
 import { type ApiServer, startApiServer } from "./api-server.ts";
-import { type ComponentContext, type Etcd, STOP_GRACE_MS, startControllerManager, startEtcd } from "./components.ts";
+import {
+  type ComponentContext,
+  ETCD_SOCKET_NAME,
+  type Etcd,
+  STOP_GRACE_MS,
+  startControllerManager,
+  startEtcd,
+} from "./components.ts";
 import type { ControlPlane, ControlPlaneOptions } from "./control-plane.ts";
 import { createKubectl } from "./kubectl.ts";
 import { createUsers } from "./users.ts";
 
 /** macOS has 104 bytes for the path of a Unix socket, including the final NUL. Linux has 108. */
 const MAX_SOCKET_PATH_BYTES = 103;
-/** Leaves room for the sockets of other processes, such as `etcd-0-client:0` in the demo of `npm start`. */
-const MAX_SOCKET_NAME_BYTES = 24;
 
 const NO_CONTROLLERS =
   "kube-controller-manager is missing: workloads get no Pods, quotas get no status, the admin, edit and view roles " +
@@ -130,18 +135,23 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
 async function createContext(
   settings: Pick<ComponentContext, "binaries" | "readyTimeoutMs" | "log">,
 ): Promise<ComponentContext> {
-  const dir = await createSocketDirectory("gatewright-control-plane-");
+  const dir = await createSocketDirectory("gatewright-control-plane-", ETCD_SOCKET_NAME.length);
   // Don't inherit other variables, such as ETCD_* or a proxy that would receive the webhook calls.
   // HOME is for kubectl's cache. GOGC saves a fifth of the CPU time, and costs 100 MB.
   const env = { PATH: process.env.PATH, HOME: join(dir, "home"), TMPDIR: dir, GOGC: "400" };
   return { ...settings, dir, env, guard: killOnParentExit(dir) };
 }
 
-/** Creates a directory in `TMPDIR`, or in `/tmp` if the path of a Unix socket would be too long there. @internal */
-export async function createSocketDirectory(prefix: string): Promise<string> {
+/**
+ * Creates a directory in `TMPDIR`, or in `/tmp` if the path of a Unix socket would be too long there.
+ *
+ * @param nameBytes - the length of the longest socket name
+ * @internal
+ */
+export async function createSocketDirectory(prefix: string, nameBytes: number): Promise<string> {
   const preferred = await realpath(tmpdir());
   // `mkdtemp` appends six characters.
-  const socket = join(preferred, `${prefix}XXXXXX`, "x".repeat(MAX_SOCKET_NAME_BYTES));
+  const socket = join(preferred, `${prefix}XXXXXX`, "x".repeat(nameBytes));
   const parent = Buffer.byteLength(socket) <= MAX_SOCKET_PATH_BYTES ? preferred : await realpath("/tmp");
   return mkdtemp(join(parent, prefix));
 }

@@ -32,7 +32,7 @@ describe("npm start", () => {
     const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
     const [, main = ""] = / node (\S+)$/.exec(scripts.start) ?? [];
     folder = mkdtempSync(join(tmpdir(), "gatewright-tour-"));
-    // With this length, the control plane's own socket would just fit, but not those of the demo's etcd.
+    // With this length, the control plane's own socket just fits, and a longer name for the demo's etcd wouldn't.
     const TMPDIR = join(folder, "x").padEnd(64, "x");
     mkdirSync(TMPDIR);
     const env = { ...process.env, PORT: "0", INIT_CWD: folder, TMPDIR };

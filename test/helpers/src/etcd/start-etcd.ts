@@ -30,7 +30,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster>
   const names = typeof members === "number" ? Array.from({ length: members }, (_, index) => `etcd-${index}`) : members;
   const { etcd } = await findControlPlane();
 
-  const dir = await createSocketDirectory("gatewright-etcd-");
+  const dir = await createSocketDirectory("gatewright-etcd-", "etcd-10-new-peer:0".length);
   const guard = killOnParentExit(dir);
   const closers: (() => Promise<void>)[] = [];
   const stop = runOnce(async () => {
