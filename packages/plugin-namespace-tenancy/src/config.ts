@@ -69,20 +69,10 @@ export const CONFIG = {
     protectedKeys: {
       ...fullNames,
       description:
-        "Labels and annotations of a namespace that its tenants cannot set. " +
-        "A key that ends with a slash is a prefix. Your list replaces the default.",
-      default: [
-        "pod-security.kubernetes.io/",
-        "scheduler.alpha.kubernetes.io/",
-        "quota.gatewright.dev/",
-        "openshift.io/",
-        "security.openshift.io/",
-        "network.openshift.io/",
-        "policy-group.network.openshift.io/",
-        "workload.openshift.io/",
-        "k8s.ovn.org/",
-      ],
-      examples: [["pod-security.kubernetes.io/", "plan"]],
+        "Labels and annotations of a namespace that its tenants cannot set, in addition to built-in ones such as the " +
+        "Pod Security labels. A key that ends with a slash is a prefix.",
+      default: [],
+      examples: [["plan", "example.com/"]],
     },
     allowedValues: {
       description:
@@ -114,7 +104,7 @@ export const CONFIG = {
 
 export type Config = ConfigOf<typeof CONFIG>;
 
-const USER_LISTS = ["administrators", "provisioners", "controllers"] as const;
+export const USER_LISTS = ["administrators", "provisioners", "controllers"] as const;
 
 const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const MAX_SUBDOMAIN_LENGTH = 253;

@@ -5,6 +5,19 @@ import { type NamespaceObject, PREFIX } from "./ownership.ts";
 /** The field manager of this plugin's writes, which the server derives from the plugin's name. */
 const FIELD_MANAGER = "gatewright-namespace-tenancy";
 
+/** Prefixes of keys that control security settings or quotas. The `protectedKeys` option adds to them. */
+export const BUILT_IN_PROTECTED_KEYS = [
+  "pod-security.kubernetes.io/",
+  "scheduler.alpha.kubernetes.io/",
+  "quota.gatewright.dev/",
+  "openshift.io/",
+  "security.openshift.io/",
+  "network.openshift.io/",
+  "policy-group.network.openshift.io/",
+  "workload.openshift.io/",
+  "k8s.ovn.org/",
+];
+
 /** Annotations that only describe an OpenShift project, and that the prefix `openshift.io/` doesn't protect. */
 const DESCRIPTIVE_ANNOTATIONS = ["openshift.io/display-name", "openshift.io/description"];
 

@@ -1,5 +1,5 @@
 import type { DeepReadonly, KubernetesObject, ReconcileContext } from "@gatewright/core";
-import type { Config } from "./config.ts";
+import { type Config, USER_LISTS } from "./config.ts";
 import type { State } from "./state.ts";
 import { isListed, isServiceAccountOf, quoteName, type User } from "./users.ts";
 
@@ -93,26 +93,44 @@ export function getRole(user: User, { name, owners, members }: OwnedNamespace): 
   return isListed(user, members) || isServiceAccountOf(user.username ?? "", name) ? "member" : "stranger";
 }
 
+type Context = Pick<ReconcileContext<Config, State>, "config" | "cluster" | "state">;
+
 /**
  * Returns whether only administrators can manage a namespace, for example `kube-system`. Such a namespace has no
  * owners, because these could use its service accounts.
  */
-export async function isReserved(
-  name: string,
-  { config, cluster, state }: Pick<ReconcileContext<Config, State>, "config" | "cluster" | "state">,
-): Promise<boolean> {
-  const { administrators, controllers, provisioners, reservedNames } = config;
-  const trusted = [...administrators, ...controllers, ...provisioners];
+export async function isReserved(name: string, context: Context): Promise<boolean> {
+  return (await findReservedReason(name, context)) !== undefined;
+}
+
+/** Returns a warning if a namespace has owners, but a reserved name. */
+export async function findIgnoredOwnersWarning(
+  namespace: NamespaceObject,
+  context: Context,
+): Promise<string | undefined> {
+  const ownership = getOwnership(namespace);
+  if (ownership.state !== "owned") return undefined;
+  const reason = await findReservedReason(ownership.name, context);
+  if (reason === undefined) return undefined;
+  const writers =
+    context.config.unowned === "open" ? "anyone with RBAC permission" : "only administrators and controllers";
   return (
-    name === "default" ||
-    SYSTEM_NAMESPACE.test(name) ||
-    name === cluster.namespace ||
-    trusted.some((user) => isAccountOrGroupOf(user, name)) ||
-    reservedNames.some((pattern) =>
-      pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern,
-    ) ||
-    isServiceAccountOf(await cluster.username().catch(() => ""), name) ||
-    // The webhook doesn't see changes to an excluded Namespace, so anybody who can patch it could forge its owners.
-    state.excludedNamespaces.includes(name)
+    `the owners and members of namespace ${quoteName(ownership.name)} are ignored, because ${reason}; ` +
+    `its name is reserved, and ${writers} can write to it`
   );
+}
+
+async function findReservedReason(name: string, { config, cluster, state }: Context): Promise<string | undefined> {
+  if (name === "default" || SYSTEM_NAMESPACE.test(name)) return "it is a system namespace";
+  if (name === cluster.namespace) return "it is the server's namespace";
+  for (const list of USER_LISTS) {
+    const account = config[list].find((user) => isAccountOrGroupOf(user, name));
+    if (account !== undefined) return `${quoteName(account)} is in ${list}`;
+  }
+  const matches = (pattern: string) =>
+    pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
+  if (config.reservedNames.some(matches)) return "it matches reservedNames";
+  if (isServiceAccountOf(await cluster.username().catch(() => ""), name)) return "it is the server's namespace";
+  // The webhook doesn't see changes to an excluded Namespace, so anybody who can patch it could forge its owners.
+  return state.excludedNamespaces.includes(name) ? "the webhook's namespaceSelector excludes it" : undefined;
 }

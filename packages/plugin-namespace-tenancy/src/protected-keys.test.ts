@@ -94,6 +94,12 @@ PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {
       "openshift.io/requester",
       "k8s.ovn.org/routing-external-gws",
     ].map((key) => ({ name: `the annotation ${key}`, request: updates(owned(), owned({}, { [key]: "" })), message })),
+    ...[{ [ENFORCE]: "privileged" }, { "openshift.io/run-level": "0" }, { plan: "large" }].map((labels) => ({
+      name: `the label ${JSON.stringify(labels)} with a custom list of protected keys`,
+      config: { protectedKeys: ["plan"] },
+      request: updates(owned(), owned(labels)),
+      message,
+    })),
     {
       name: "a new namespace with another requester, which would avoid a ClusterResourceQuota",
       request: creates(namespace("team-a", { "openshift.io/requester": "bob" })),

@@ -5,7 +5,7 @@ import { admit, createPipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
-import { belongsTo, createCluster, namespace } from "../test/objects.ts";
+import { belongsTo, createCluster, namespace, OWNERS } from "../test/objects.ts";
 import { getTenants } from "./approvals.ts";
 import namespaceTenancy from "./index.ts";
 import { ROLE_BINDINGS, ROLES } from "./reads.ts";
@@ -27,7 +27,8 @@ type Step =
   /** Replaces the leader by the standby replica, whose caches are behind, or by a new one. */
   | { type: "failover" | "restart" };
 
-const toAnnotations = ([owner, ...members]: string[]) => (owner === undefined ? {} : belongsTo([owner], members));
+const toAnnotations = ([owner, ...members]: string[]) =>
+  owner === undefined ? { [OWNERS]: "" } : belongsTo([owner], members);
 
 /** Lets all pending work finish. The fake cluster uses no I/O, so this doesn't depend on the machine's load. */
 async function settle(): Promise<void> {

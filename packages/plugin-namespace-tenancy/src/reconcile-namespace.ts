@@ -12,7 +12,7 @@ import {
   type Tenants,
 } from "./approvals.ts";
 import type { Config } from "./config.ts";
-import { getOwnership, type NamespaceObject, OWNERS } from "./ownership.ts";
+import { findIgnoredOwnersWarning, getOwnership, type NamespaceObject, OWNERS } from "./ownership.ts";
 import { type Kept, ROLES } from "./reads.ts";
 import { reconcileRoleBindings } from "./role-bindings.ts";
 import type { State } from "./state.ts";
@@ -38,6 +38,8 @@ export async function reconcileNamespace(
   if (namespace === undefined) return deleteOutdatedApprovals(approvals, undefined, context);
   const approved = (await findApprovedTenants(namespace, context)) ?? NO_TENANTS;
   const isApproved = isSameTenants(approved, getTenants(namespace));
+  const warning = await findIgnoredOwnersWarning({ metadata: { name, annotations: approved } }, context);
+  if (warning !== undefined) context.log.warn({ namespace: name }, warning);
   // In warn and audit mode, maintain only the approvals. Old ones would use up the limits and readmit removed members.
   if (!context.state.isEnforced) {
     return isApproved
@@ -148,8 +150,11 @@ async function restoreAnnotations(
 ): Promise<undefined> {
   const { cluster, log } = context;
   const { name, uid, resourceVersion, annotations: currentAnnotations } = namespace.metadata;
-  // Blank a forged annotation that has no approved value, because server-side apply can't delete it.
-  const keys = TENANT_ANNOTATIONS.filter((key) => approved[key] !== "" || currentAnnotations[key] !== undefined);
+  // Blank a forged annotation that has no approved value, because server-side apply can't delete it. Always write
+  // the owners, because the server may be an administrator, whose updates must not omit them.
+  const keys = TENANT_ANNOTATIONS.filter(
+    (key) => key === OWNERS || approved[key] !== "" || currentAnnotations[key] !== undefined,
+  );
   const annotations = Object.fromEntries(keys.map((key) => [key, approved[key]]));
   await deleteOutdatedPending(approvals, namespace, context);
   try {

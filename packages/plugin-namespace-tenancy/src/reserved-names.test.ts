@@ -15,7 +15,7 @@ const config = {
   reservedNames: ["infra", "shared-*"],
 };
 const reserved = (name: string) =>
-  `user "alice" may not change the owners of namespace "${name}": its name is reserved for administrators`;
+  `user "alice" may not create namespace "${name}": its name is reserved for administrators`;
 
 const clusterAs = (username: string) => createFakeCluster({ username, objects: [namespace("kube-system")] });
 
@@ -41,10 +41,27 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
     },
   ],
   allows: [
+    ...Object.entries({
+      infra: /^the owners and members of namespace "infra" are ignored, because it matches reservedNames/,
+      portal: /"system:serviceaccount:portal:provisioner" is in provisioners/,
+      operations: /"group:system:serviceaccounts:operations" is in administrators/,
+      "kube-x": /system namespace/,
+      "gatewright-home": /server's namespace/,
+    }).flatMap(([name, warning]) =>
+      [creates(namespace(name, alice), root), updates(namespace(name), namespace(name, alice), root)].map(
+        (request) => ({ config, request, warnings: [warning] }),
+      ),
+    ),
     {
-      name: "a reserved namespace with an owner by an administrator",
+      name: "an administrator's unrelated change of a reserved namespace with owners, without a warning",
       config,
-      request: creates(namespace("infra", alice), root),
+      request: updates(namespace("infra", alice), namespace("infra", { ...alice, team: "a" }), root),
+    },
+    {
+      name: "an administrator's update that omits the ignored owners of a reserved namespace",
+      config,
+      request: updates(namespace("infra", alice), namespace("infra"), root),
+      warnings: [/can outlast this change/],
     },
     {
       name: "a reserved namespace without an owner by a controller",
@@ -93,7 +110,7 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
       name: "a reserved namespace for other owners by a provisioner",
       config,
       request: creates(namespace("flux-system", alice), { user: "provisioner" }),
-      message: /^user "provisioner" may not change the owners of namespace "flux-system"/,
+      message: /^user "provisioner" may not create namespace "flux-system"/,
     },
     {
       name: "a new owner of a reserved namespace",

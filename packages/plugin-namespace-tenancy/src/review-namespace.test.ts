@@ -574,7 +574,12 @@ describe("namespace-tenancy: removing owners and members", () => {
     ["removes an owner", owned(["alice"], ["bob", "group:developers"]), "carol", {}],
     ["makes an owner a member", owned(["alice"], ["bob", "group:developers", "carol"]), "carol", {}],
     ["replaces the members", owned(["alice", "carol"], ["dan"]), "bob, group:developers", {}],
-    ["is an administrator who removes everybody", bare, "alice, carol, bob, group:developers", root],
+    [
+      "is an administrator who removes everybody",
+      namespace("team-a", { [OWNERS]: "" }),
+      "alice, carol, bob, group:developers",
+      root,
+    ],
   ] as const) {
     it(`says what to check if a user ${action}`, async () => {
       const warning =

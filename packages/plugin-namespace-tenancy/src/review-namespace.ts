@@ -9,10 +9,11 @@ import {
   toOwnersOnlyProblem,
   type Write,
 } from "./messages.ts";
-import { findAllowedFields, findChanges, type NamespaceChanges } from "./namespace-changes.ts";
+import { BUILT_IN_PROTECTED_KEYS, findAllowedFields, findChanges, type NamespaceChanges } from "./namespace-changes.ts";
 import { reserveNamespace } from "./namespace-limit.ts";
 import {
   CREATOR,
+  findIgnoredOwnersWarning,
   getOwnership,
   getRole,
   isReserved,
@@ -20,6 +21,7 @@ import {
   type NamespaceObject,
   OWNERS,
   type OwnedNamespace,
+  PREFIX,
   REQUESTER,
 } from "./ownership.ts";
 import { listWebhooks } from "./state.ts";
@@ -50,7 +52,7 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
   const { object, oldObject, userInfo: user } = write;
   const name = (oldObject ?? object)?.metadata?.name ?? "";
   const selectedLabels = context.state.labelRequirements.map(({ key }) => key);
-  const protectedKeys = [...context.config.protectedKeys, ...selectedLabels];
+  const protectedKeys = [...BUILT_IN_PROTECTED_KEYS, ...context.config.protectedKeys, ...selectedLabels];
   const changes = findChanges(oldObject, object, protectedKeys);
   const isAdministrator = isListed(user, context.config.administrators);
   const after = object === null ? undefined : getOwnership(object);
@@ -65,11 +67,31 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
     }
   }
   const request: AnalyzedWrite = { write, name, annotationProblems, ...changes };
+  if (isAdministrator && dropsOwnersByOmission(write) && !(await isReserved(name, context))) {
+    // Don't restore the annotations instead, because a removal through GitOps would then seem to have worked.
+    context.deny(
+      `namespace ${quoteName(name)} would lose its owners, because the update omits their annotation. ` +
+        `To remove them on purpose, run: kubectl annotate namespace ${name} --overwrite ${OWNERS}= ${MEMBERS}= ` +
+        `(otherwise, your tool or manifest must keep the ${PREFIX} annotations)`,
+    );
+    // In warn and audit mode, the write succeeds, so it still needs its approval.
+    if (context.state.isEnforced) return;
+  }
+  if (isAdministrator && object !== null && changes.tenancyFields.length > 0) {
+    const warning = await findIgnoredOwnersWarning(object, context);
+    if (warning !== undefined) context.warn(warning);
+  }
   const review = oldObject === null ? reviewCreation : reviewUpdateOrDeletion;
   let problems = isAdministrator ? annotationProblems : await review(request, context);
   if (problems.length === 0) problems = await recordApproval(write, context);
   if (problems.length === 0) warnOfRemovedTenants(request, context);
   await denyUnlessSelf(problems, user, context);
+}
+
+/** Returns whether an update makes a namespace unowned by omitting its owners, as Terraform and `kubectl replace` do. */
+function dropsOwnersByOmission({ object, oldObject }: Write): boolean {
+  if (object === null || oldObject === null || object.metadata?.annotations?.[OWNERS] !== undefined) return false;
+  return getOwnership(oldObject).state !== "unowned" && getOwnership(object).state === "unowned";
 }
 
 /** Warns that removing an owner or a member, or making an owner a member, revokes only our RoleBindings. */
@@ -113,9 +135,7 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
   // Another webhook's exclusions only reserve the name. An administrator may exclude a tenant's existing namespace from
   // a policy, which must not remove its owners.
   if (context.state.excludedByAnyWebhook.includes(name) || (await isReserved(name, context))) {
-    const message =
-      `${formatUser(user)} may not change the owners of namespace ${quoteName(name)}: ` +
-      "its name is reserved for administrators";
+    const message = `${formatUser(user)} may not create namespace ${quoteName(name)}: its name is reserved for administrators`;
     return [{ message }];
   }
   const isProvisioner = isListed(user, config.provisioners);

@@ -117,7 +117,7 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     expect(await readBindings()).to.deep.equal({ "gatewright-owners": "admin: carol", ...others });
     await reconcile({ clusterRoles: { owners: "tenant" } });
     expect(await readBindings()).to.deep.equal({ "gatewright-owners": "tenant: carol", ...others });
-    await change({});
+    await change({ [OWNERS]: "", [MEMBERS]: "" });
     await reconcile();
     expect(await readBindings()).to.deep.equal(others);
     expect(await listApprovals()).to.have.length(1);

@@ -7,7 +7,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { namespace as serverNamespace } from "./gatewright-command.ts";
-import { NAMESPACES, useInstalledTenancy } from "./installed-tenancy.ts";
+import { NAMESPACES, OWNERS, useInstalledTenancy } from "./installed-tenancy.ts";
 
 /** Returns the documents of the first YAML block in manual-setup.md that contains a text. */
 async function readBlock(text: string) {
@@ -28,6 +28,21 @@ describe("the namespace-tenancy docs", () => {
     const rules = description.policyRules.filter(({ resources }: PolicyRule) => resources[0] !== "leases");
     expect(clusterRole.rules).to.have.deep.members(rules);
     expect([...description.namespacedPolicyRules]).to.deep.equal([["", role.rules]]);
+  });
+
+  it("have the command that removes the owners, which an administrator's kubectl replace can't", async () => {
+    const { plane } = tenancy;
+    await tenancy.createNamespace("alice", { name: "replaced" });
+    const input = { apiVersion: "v1", kind: "Namespace", metadata: { name: "replaced", annotations: { team: "a" } } };
+    const replace = () => plane.kubectl(["replace", "-f", "-"], { input });
+    const { stderr } = await replace();
+    const [command = ""] = /annotate namespace .*members=/.exec(stderr) ?? expect.fail(stderr);
+    expect((await plane.request(`${NAMESPACES}/replaced`)).body.metadata.annotations[OWNERS]).to.equal('["alice"]');
+    const readme = await readFile("packages/plugin-namespace-tenancy/README.md", "utf8");
+    expect(readme).to.include(command.replace("replaced", "team-a"));
+    expect(await plane.kubectl(command.split(" "))).to.include({ exitCode: 0 });
+    await waitUntil(async () => (await tenancy.request("alice", `${NAMESPACES}/replaced/configmaps`)).status === 403);
+    expect(await replace()).to.include({ exitCode: 0 });
   });
 
   it("correctly state that tenants can't bypass the namespaceSelector of another webhook", async () => {
