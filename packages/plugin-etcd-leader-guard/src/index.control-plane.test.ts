@@ -56,6 +56,21 @@ describe("etcd-leader-guard with three members", () => {
     expect(await readRecordedUid(etcd)).to.equal(undefined);
   });
 
+  it("treats an unlisted member as possibly the leader if the leader's key in members has a typo", async () => {
+    const [leader] = await getRoles();
+    const members = Object.fromEntries(
+      etcd.members.map(({ name, endpoint }) => [name === leader.name ? "ectd-0" : name, endpoint]),
+    );
+    const { status } = await createGuard(etcd, pods, { members }).deletes(leader.name);
+    expect(status?.message)
+      .to.include("is possibly the leader; 2 of 3 voters are healthy.")
+      .and.include("lists the leader as ectd-0")
+      .and.include(`--endpoints ${leader.endpoint} `);
+    const transferring = createGuard(etcd, pods, { members, leader: "transfer" });
+    expect(await transferring.deletes(leader.name)).to.include({ allowed: true });
+    expect(await etcd.leader()).not.to.equal(leader);
+  });
+
   it("allows the deletion of only one Pod if all Pods are deleted at the same time", async () => {
     const guard = createGuard(etcd, pods, { leader: "transfer" });
     const names = etcd.members.flatMap(({ name }) => [name, name]);

@@ -100,6 +100,13 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     );
   });
 
+  it("treats an unlisted member as a follower only if the leader is listed under the name of a Pod", async () => {
+    const pods = getNames(3).map((name) => memberPod(name));
+    const misspell = (typo: string) => getNames(3).map((id) => healthy(id === typo ? "ectd" : id, { id }));
+    expect((await review("etcd-0", misspell("etcd-0"), { pods })).summary).to.include("is possibly the leader");
+    expect((await review("etcd-1", misspell("etcd-1"), { pods })).summary).to.include("is a follower");
+  });
+
   it("suspects the network or the options only if no member responds although Pods are ready", async () => {
     const silent = getNames(3).map((pod) => ({ pod, problem: "is not responding" }));
     const withoutQuorum = silent.map((member) => ({ ...member, id: member.pod, problem: "has no quorum" }));

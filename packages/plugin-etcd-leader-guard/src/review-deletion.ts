@@ -100,7 +100,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Verdict> {
   if ("denial" in quorum) return quorum;
   const { successor, outgoingLeader, summary } = quorum;
   if (outgoingLeader !== undefined && config.leader === "deny") {
-    const command = `etcdctl move-leader ${BigInt(successor.id).toString(16)} --endpoints ${config.members[pod.name]}`;
+    const command = `etcdctl move-leader ${BigInt(successor.id).toString(16)} --endpoints ${config.members[outgoingLeader.pod]}`;
     const advice = `First transfer the leadership to ${successor.pod}: ${command} (or set "leader: transfer").`;
     return { denial: `${summary} ${advice} ${formatOverrideHint(pod)}` };
   }
@@ -129,12 +129,19 @@ function checkQuorum({ pod, pods, members }: Deletion): Quorum | { readonly deni
   const healthy = responsive.filter((member) => !problems.has(member.pod));
   const remaining = healthy.filter(({ id }) => id !== target?.id);
   const leader = responsive.find(({ id }) => id === leaderId);
+  const listedLeader = members.find(({ id }) => id === leaderId)?.pod;
+  // If the leader's key in `members` has a typo, its real Pod is one of the unlisted ones.
+  const mayBeMisspelled =
+    target === undefined && listedLeader !== undefined && problems.get(listedLeader) === POD_PROBLEMS.missing;
   // The leader may be reachable by its peers but not by this server, so treat an unreachable target as leader.
-  const mayBeLeader = target?.id === undefined && !members.some(({ id }) => id === leaderId);
+  const mayBeLeader = mayBeMisspelled || (target?.id === undefined && listedLeader === undefined);
   const isLeader = target?.id === leaderId || mayBeLeader;
   const leaderRole = mayBeLeader ? "possibly the leader" : "the leader";
   const role = isLeader ? leaderRole : "a follower";
-  const summary = `is ${role}; ${healthy.length} of ${voters.length} voters are healthy.`;
+  const hint = mayBeMisspelled
+    ? ` The "members" option lists the leader as ${listedLeader}, but no Pod has that name.`
+    : "";
+  const summary = `is ${role}; ${healthy.length} of ${voters.length} voters are healthy.${hint}`;
   const deny = (reason: string) => ({ denial: `${summary} ${reason}` });
 
   const quorum = Math.floor(voters.length / 2) + 1;

@@ -121,16 +121,15 @@ describe("the opening of each reference plugin's README", () => {
     const secured = await startEtcd({ members: 3, tls: "mutual", auth: true });
     try {
       const { caFile, client } = secured.tls;
-      const files = [`ca.crt=${caFile}`, `tls.crt=${client.certFile}`, `tls.key=${client.keyFile}`];
-      await plane.kubectl([
-        "create",
-        "secret",
-        "generic",
-        "etcd-client",
-        "--namespace=etcd",
-        `--from-file=${files.join()}`,
-      ]);
-      await shell(findBlock(GUARD, "sh", "create secret"));
+      const createSecret = (name: string, files: string) =>
+        plane.kubectl(["create", "secret", "generic", name, "--namespace=etcd", `--from-file=${files}`]);
+      await createSecret("etcd-client", `tls.crt=${client.certFile},tls.key=${client.keyFile}`);
+      await createSecret("etcd-ca", `ca.crt=${caFile}`);
+      const commands = findBlock(GUARD, "sh", "create secret");
+      // The CA is in a second Secret, so the unchanged commands must not create a copy, or print the private key.
+      expect(await shell(commands)).not.to.include(readFileSync(client.keyFile, "base64"));
+      expect((await plane.request("/api/v1/namespaces/my-webhook/secrets")).body.items).to.deep.equal([]);
+      await shell(commands.replace(/etcd-client(?=.*\.data "ca\.crt")/, "etcd-ca"));
       // Mount the Secret, as a kubelet would.
       const [{ secret, path }] = parse(findBlock(GUARD, "yaml", "volumes")).volumes;
       const { data } = (await plane.request(`/api/v1/namespaces/my-webhook/secrets/${secret}`)).body;
