@@ -12,6 +12,12 @@ describe("findSharedClaims", () => {
     expect(findSharedClaims(pod(["data", "cache"]), [pod(["data"]), pod(["data", "logs"])])).to.deep.equal(["data"]);
   });
 
+  it("ignores the Pod of the same name, which a StatefulSet's new Pod replaces", () => {
+    const named = (name: string) => ({ ...pod(["data-db-0"]), metadata: { name } });
+    expect(findSharedClaims(named("db-0"), [named("db-0")])).to.deep.equal([]);
+    expect(findSharedClaims(named("db-0"), [named("backup")])).to.deep.equal(["data-db-0"]);
+  });
+
   it("ignores Pods that have finished", () => {
     expect(findSharedClaims(pod(["data"]), [pod(["data"], "Succeeded"), pod(["data"], "Failed")])).to.deep.equal([]);
   });

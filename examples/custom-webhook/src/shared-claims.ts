@@ -31,7 +31,11 @@ export default definePlugin({
 /** Returns the claims of `pod` that any of `others` is still using. */
 export function findSharedClaims(pod: V1Pod, others: V1Pod[]): string[] {
   const unfinished = others.filter(({ status }) => status?.phase !== "Succeeded" && status?.phase !== "Failed");
-  const used = new Set(unfinished.flatMap(getClaims));
+  // A StatefulSet's simulated Pod has the name and the claims of the running Pod that it will replace.
+  const name = pod.metadata?.name;
+  const used = new Set(
+    unfinished.filter(({ metadata }) => name === undefined || metadata?.name !== name).flatMap(getClaims),
+  );
   return getClaims(pod).filter((claim) => used.has(claim));
 }
 

@@ -1,4 +1,4 @@
-import { definePlugin } from "@gatewright/core";
+import { definePlugin, isFromPodTemplate } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { waitUntil } from "@gatewright/testing/control-plane";
@@ -95,6 +95,33 @@ describe("Pods that Kubernetes creates", () => {
       await bed.kubectl(["delete", kind, name, "--wait=false"]);
     });
   }
+
+  it("have the same volume claims as the Pod that podTemplates reviews for a StatefulSet", async () => {
+    const claims = new Map<boolean, object[] | undefined>();
+    const recorder = definePlugin({
+      name: "recorder",
+      validate: {
+        on: onPodCreate,
+        handle(request) {
+          const volumes = request.object.spec.volumes?.filter(({ projected }) => projected === undefined);
+          if (request.name === "claims-0") claims.set(isFromPodTemplate(request), volumes);
+        },
+      },
+    });
+    await bed.serve([{ plugin: recorder(), podTemplates: "deny" }]);
+    const labels = { app: "claims" };
+    const volumes = ["tmp", "wal"].map((name) => ({ name, emptyDir: {} }));
+    const claim = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
+    const spec = {
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { ...pod("claims").spec, volumes } },
+      volumeClaimTemplates: ["data", "wal"].map((name) => ({ metadata: { name }, spec: claim })),
+    };
+    const workload = { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "claims" }, spec };
+    await bed.kubectl(["create", "-f", "-"], workload);
+    await waitUntil(() => claims.size === 2, { what: "the real Pod" });
+    expect(claims.get(true)).to.have.deep.members(claims.get(false) ?? []);
+  });
 
   it("are exempt if an exception names the Pod of a StatefulSet", async () => {
     const exceptions = [{ namespace: bed.namespace, name: "legacy-0", reason: "old", until: "2099-01-01" }];

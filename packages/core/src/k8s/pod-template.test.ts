@@ -129,3 +129,26 @@ describe("findNewPodTemplate(request): PodTemplate | undefined", () => {
     }
   });
 });
+
+describe("createPod(statefulSet)", () => {
+  function getVolumes(claims: readonly string[], volumes?: object[], name = "db") {
+    const volumeClaimTemplates = claims.map((claim) => ({ metadata: { name: claim } }));
+    const spec = { ordinals: { start: 2 }, volumeClaimTemplates, template: { spec: { volumes } } };
+    const pod = createPod({ apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name }, spec });
+    return (pod["spec"] as { volumes?: object[] }).volumes;
+  }
+  const claim = (name: string) => ({ name, persistentVolumeClaim: { claimName: `${name}-db-2` } });
+  const emptyDir = (name: string) => ({ name, emptyDir: {} });
+
+  it("appends the volumes of volumeClaimTemplates, and replaces one of the same name in place", () => {
+    const volumes = [emptyDir("wal"), emptyDir("tmp")];
+    expect(getVolumes(["data", "wal"], volumes)).to.deep.equal([claim("wal"), emptyDir("tmp"), claim("data")]);
+    expect(volumes).to.deep.equal([emptyDir("wal"), emptyDir("tmp")]);
+    expect(getVolumes(["data"])).to.deep.equal([claim("data")]);
+    expect(getVolumes([])).to.equal(undefined);
+  });
+
+  it("doesn't copy the huge name of a forged StatefulSet into each volume", () => {
+    expect(JSON.stringify(getVolumes(["data"], [], "x".repeat(10_000)))).to.have.length.below(200);
+  });
+});

@@ -49,6 +49,8 @@ const SCHEDULED_MINUTE = "29000000";
 
 /** The API server truncates `generateName` to this length, so that a name has at most 63 characters. */
 const MAX_PREFIX_LENGTH = 58;
+/** The name of a StatefulSet's Pod is also its hostname. */
+const MAX_HOSTNAME_LENGTH = 63;
 const REVISION_LABEL = "controller-revision-hash";
 
 /** A Pod template in a workload: its path, and a simulated request that creates a Pod from this template. @internal */
@@ -168,21 +170,42 @@ export function createPod(workload: AdmissionObject): AdmissionObject {
   const { labels, annotations, finalizers } = asRecord(metadata);
   // The owner is the workload itself, because the ReplicaSet of a Deployment does not exist yet.
   const owner = { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
+  const podName = getPodName(workload, name);
   const pod = {
     apiVersion: "v1",
     kind: "Pod",
     metadata: {
-      ...getPodName(workload, name),
+      ...podName,
       namespace,
       labels: kind === "StatefulSet" ? { ...asRecord(labels), [REVISION_LABEL]: `${name}-${TEMPLATE_HASH}` } : labels,
       annotations,
       finalizers,
       ownerReferences: [owner],
     },
-    spec,
+    spec: kind === "StatefulSet" ? addClaimVolumes(spec, workload, podName.name) : spec,
     status: {},
   };
   return addPodDefaults(pod);
+}
+
+/**
+ * Returns a Pod's spec with the volumes of a StatefulSet's `volumeClaimTemplates`. The controller puts them first, but
+ * here the template's volumes keep their indexes, so that field paths stay valid for the StatefulSet.
+ *
+ * Source: `updateStorage` in kubernetes/pkg/controller/statefulset
+ */
+function addClaimVolumes(spec: unknown, statefulSet: AdmissionObject, podName: string): unknown {
+  const templates = listRecords(getWorkloadSpec(statefulSet)["volumeClaimTemplates"]);
+  if (templates.length === 0 || !isRecord(spec)) return spec;
+  // Truncate the name, or a forged review could fill the memory with a copy for each claim.
+  const suffix = podName.slice(0, MAX_HOSTNAME_LENGTH);
+  const claims = new Map<unknown, object>();
+  for (const { metadata } of templates) {
+    const name = asString(asRecord(metadata)["name"]);
+    claims.set(name, { name, persistentVolumeClaim: { claimName: `${name}-${suffix}` } });
+  }
+  const volumes = listRecords(spec["volumes"]).map((volume) => claims.get(volume["name"]) ?? volume);
+  return { ...spec, volumes: [...new Set([...volumes, ...claims.values()])] };
 }
 
 /** Returns a copy of a Pod with the defaults of `setPodOnlyDefaults`. */

@@ -44,6 +44,19 @@ describe("gatewright review", () => {
 
   before(() => mkdir(join(folder.path(), "k8s")));
 
+  it("warns about the volumeClaimTemplates of a StatefulSet without an fsGroup", async () => {
+    const statefulSet = `
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  selector: { matchLabels: { app: db } }
+  template: { metadata: { labels: { app: db } }, spec: { containers: [{ name: db, image: postgres }] } }
+  volumeClaimTemplates: [{ metadata: { name: data } }]
+`;
+    expect((await review(runAsNonRoot, ["-"], statefulSet)).out).to.match(/volume "?data.*fsGroup/);
+  });
+
   it("shows denials and changes at the line of the field", async () => {
     await folder.write("k8s/a.yaml", `${pod("ok", NONROOT)}---${pod("web")}---${pod("api", ROOT)}`);
     await folder.write("k8s/values.yaml", "replicas: 2");
