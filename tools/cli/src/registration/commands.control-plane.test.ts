@@ -1,6 +1,7 @@
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
-import type { ControlPlane } from "@gatewright/testing/control-plane";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { parse } from "yaml";
@@ -101,6 +102,43 @@ describe("gatewright register and unregister, with a real API server", () => {
     }
     await allowProbes();
     expect((await run("status", "-o", "json", ...kubeconfigArgs())).out).not.to.include("nothing is enforced yet");
+  });
+
+  it("warns if the server shares its namespace with Pods of an application", async () => {
+    const kubectl = async (args: string) =>
+      expect(await plane.kubectl([...args.split(" "), "--namespace=gatewright-system"])).to.include({ exitCode: 0 });
+    const register = () => run("register", "--no-wait", ...kubeconfigArgs());
+    await kubectl("run own --image=a --labels=app=a");
+    await kubectl("run generated --image=a --labels=app.kubernetes.io/name=gatewright");
+    // Only its registration identifies an installation with hand-written manifests.
+    await kubectl("create deployment handwritten --image=a");
+    await kubectl("run handwritten --image=a --labels=app=handwritten");
+    const metadata = {
+      name: "handwritten",
+      labels: { "app.kubernetes.io/managed-by": "gatewright" },
+      annotations: { "gatewright.dev/installation": "gatewright-system/handwritten" },
+    };
+    await plane.request("/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations", { body: { metadata } });
+    expect(await register()).to.include({ code: 0, err: "" });
+
+    await kubectl("run shop --image=a");
+    const { code, err } = await register();
+    expect(err).to.match(/^warning: namespace gatewright-system has other Pods, such as shop\..*volume claims/s);
+    expect(code).to.equal(0);
+
+    // This user can register, but can't list Pods.
+    await kubectl(
+      `create clusterrole ci --verb=* --resource=${KINDS.join()},deployments,services,namespaces,clusterroles,clusterrolebindings`,
+    );
+    await kubectl("create clusterrolebinding ci --clusterrole=ci --user=ci");
+    await waitUntil(async () => (await plane.kubectl(["get", "services", "--as=ci"])).exitCode === 0);
+    const kubeconfig = parse(await readFile(plane.kubeconfig, "utf8"));
+    kubeconfig.users[0].user.as = "ci";
+    const file = await folder.write("ci.kubeconfig", JSON.stringify(kubeconfig));
+    expect(await run("register", "--no-wait", "--kubeconfig", file)).to.include({ code: 0, err: "" });
+
+    await kubectl("delete pods --all");
+    await kubectl("delete deployment,mutatingwebhookconfiguration handwritten");
   });
 
   it("reports registered webhooks that the API server cannot call, and keeps them", async () => {

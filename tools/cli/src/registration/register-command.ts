@@ -74,6 +74,7 @@ async function assertNoObsoleteObjects(terminal: Terminal, options: Options): Pr
 async function registerWebhooks(terminal: Terminal, options: Options): Promise<void> {
   const { planRegistration } = await import("./plan-registration.ts");
   const { register } = await import("./register.ts");
+  const { findSharedNamespaceWarning } = await import("./shared-namespace.ts");
   const {
     findOutageWarnings,
     findPersistentReachabilityError,
@@ -107,7 +108,9 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
   const onCheckSkipped = (reason: string) => {
     skipReason = reason;
   };
+  let namespaceWarning: string | undefined;
   const { registered, reachabilityError } = await withCluster(terminal, options, async (connection, showProgress) => {
+    namespaceWarning = await findSharedNamespaceWarning(connection, plan.settings);
     const configurations = await register(connection, plan, { timeoutSeconds, showProgress, onCheckSkipped });
     const error = options.wait
       ? await findPersistentReachabilityError(connection, plan.settings, plan.endpoints).catch((thrown: unknown) => {
@@ -116,6 +119,9 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
         })
       : undefined;
     return { registered: configurations, reachabilityError: error };
+  }).finally(() => {
+    // Warn after a failure too, because the user's next step may be to uninstall.
+    if (namespaceWarning !== undefined) terminal.stderr.write(`warning: ${namespaceWarning}\n`);
   });
   if (skipReason !== undefined) {
     terminal.stderr.write(`warning: cannot check whether the API server can call the webhooks: ${skipReason}\n`);

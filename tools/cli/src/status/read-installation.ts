@@ -25,10 +25,10 @@ export async function readDeployment(
   return { deployment, labelSelector: labels.join(",") };
 }
 
-/** Lists the webhook configurations of an installation, such as `gatewright-system/gatewright`. */
+/** Lists the webhook configurations of an installation, such as `gatewright-system/gatewright`, or else of all. */
 export async function listConfigurations(
   connection: ClusterConnection,
-  installation: string,
+  installation?: string,
 ): Promise<(KubernetesObject & WebhookConfiguration)[]> {
   const labelSelector = "app.kubernetes.io/managed-by=gatewright";
   const lists = await Promise.all(

@@ -1,0 +1,45 @@
+import { type ClusterConnection, type LabelSelector, matchesLabelSelector } from "@gatewright/core";
+import { belongsToInstallation, DEPLOYMENTS, type RegistrationSettings } from "@gatewright/kubernetes/registration";
+import { listConfigurations } from "../status/read-installation.ts";
+
+/** One page is enough to find a Pod that isn't a webhook server. */
+const MAX_PODS = 100;
+
+/** Returns a warning if uninstalling the server would delete an application's Pods. Returns undefined on any error. */
+export async function findSharedNamespaceWarning(
+  connection: ClusterConnection,
+  settings: RegistrationSettings,
+): Promise<string | undefined> {
+  const pod = await findOtherPod(connection, settings).catch(() => undefined);
+  if (pod === undefined) return undefined;
+  return (
+    `namespace ${settings.namespace} has other Pods, such as ${pod}. Deleting the generated manifests deletes this ` +
+    "namespace, with all of its Pods and volume claims. By default, the webhooks don't review it either.\n" +
+    "Move the server to a dedicated namespace, and keep this Namespace when you uninstall"
+  );
+}
+
+/** Returns the name of a Pod in the server's namespace that belongs to no Gatewright installation. */
+async function findOtherPod(
+  connection: ClusterConnection,
+  { namespace, deployment }: RegistrationSettings,
+): Promise<string | undefined> {
+  const labelSelector = "app.kubernetes.io/name!=gatewright";
+  const pods = await connection.list("v1/pods", { namespace, labelSelector, limit: MAX_PODS });
+  if (pods.items.length === 0) return undefined;
+  // A hand-written Deployment has other labels, so recognize it by its name or its webhook configurations.
+  const [deployments, configurations] = await Promise.all([
+    connection.list(DEPLOYMENTS, { namespace }),
+    listConfigurations(connection),
+  ]);
+  const isServer = (name = "") =>
+    name === deployment ||
+    configurations.some((configuration) => belongsToInstallation(configuration, `${namespace}/${name}`));
+  const selectors = deployments.items
+    .filter(({ metadata }) => isServer(metadata?.name))
+    .map(({ spec }) => (spec as { selector: LabelSelector }).selector);
+  const other = pods.items.find(
+    ({ metadata }) => !selectors.some((selector) => matchesLabelSelector(selector, metadata?.labels ?? {})),
+  );
+  return other?.metadata?.name;
+}
