@@ -14,5 +14,6 @@ describe("the configuration", () => {
     const { allowed, object } = await admit(config.webhooks, creates(pod));
     expect(allowed).to.equal(true);
     expect(object).to.have.nested.property("spec.initContainers[0].name", "log-shipper");
+    expect(object).to.have.nested.property("spec.initContainers[0].resources.limits").with.keys("cpu", "memory");
   });
 });

@@ -7,6 +7,8 @@ import sharedClaims from "./src/shared-claims.js";
 const container = {
   name: "log-shipper",
   image: "fluent/fluent-bit:4.0",
+  // Requests default to the limits, so a Guaranteed Pod keeps its QoS class.
+  resources: { limits: { cpu: "100m", memory: "64Mi" } },
   volumeMounts: [{ name: "logs", mountPath: "/logs" }],
 };
 const volume = { name: "logs", emptyDir: {} };

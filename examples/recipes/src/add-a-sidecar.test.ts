@@ -38,9 +38,13 @@ PluginTester.run(plugin, {
       },
     },
     {
+      name: "a Pod with equal requests and limits, so that a Guaranteed Pod keeps its QoS class",
       request: creates(pod("true")),
       object({ spec }: Kinds["v1/pods"]) {
         assert.equal(spec.initContainers?.[0]?.image, image);
+        const { requests, limits } = spec.initContainers[0].resources ?? {};
+        assert.deepEqual(Object.keys(limits ?? {}), ["cpu", "memory"]);
+        assert.deepEqual(requests, limits);
       },
     },
     {

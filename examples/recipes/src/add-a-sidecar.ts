@@ -1,7 +1,8 @@
 import { clone, definePlugin } from "@gatewright/core";
 
 const SIDECAR_NAME = "log-shipper";
-const RESOURCES = { requests: { cpu: "10m", memory: "64Mi" }, limits: { cpu: "200m", memory: "64Mi" } };
+// Keep the requests equal to the limits, or a Guaranteed Pod becomes Burstable.
+const RESOURCES = { requests: { cpu: "100m", memory: "64Mi" }, limits: { cpu: "100m", memory: "64Mi" } };
 
 export default definePlugin({
   name: "add-a-sidecar",

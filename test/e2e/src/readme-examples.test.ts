@@ -211,7 +211,10 @@ describe("the code of the guides", () => {
   it("mutate.md: adds the label and one native sidecar", async () => {
     const plugin = await importFile(await writeGuide("mutate"), "plugins/log-agent.ts");
     const agent = { name: "log-agent", image: "registry.example.com/log-agent:1" };
-    const initContainers = [{ ...agent, restartPolicy: "Always" }];
+    const limits = { cpu: "100m", memory: "64Mi" };
+    const initContainers = [{ ...agent, restartPolicy: "Always", resources: { limits } }];
+    const { object } = await admit([plugin()], creates(pod({ resources: { limits: { memory: "32Mi" } } })));
+    expect(object).not.to.have.nested.property("spec.initContainers[0].resources.limits");
     const debug = { labels: { logs: "debug" } };
     await runSuites(() =>
       PluginTester.run(plugin, {
