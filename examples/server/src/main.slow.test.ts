@@ -59,9 +59,13 @@ describe("the example server", () => {
     expect(ended.stderr).to.match(/^cannot listen: .*another port: PORT=9443 npm start.*\n$/);
   });
 
-  it("reports an unknown option and a wrong PORT in one line", async () => {
-    const unknown = await folder.run(["--prot"]);
-    expect(unknown).to.deep.equal({ code: 1, stdout: "", stderr: "Unknown option '--prot'\n" });
+  it("prints the usage for an unknown option", async () => {
+    const unknown = await folder.run(["--port", "9543"]);
+    expect(unknown).to.include({ code: 1, stdout: "" });
+    expect(unknown.stderr).to.match(/^Unknown option '--port'\n\nUsage: \[PORT=8443\] npm start/);
+  });
+
+  it("reports a wrong PORT in one line", async () => {
     const { stderr } = await folder.run([], { PORT: "http" });
     expect(stderr).to.equal('PORT must be a number from 0 to 65535, not "http"\n');
   });

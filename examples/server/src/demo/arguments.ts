@@ -26,19 +26,10 @@ export interface Arguments {
 /**
  * Parses the command line and the `PORT` environment variable. For `--help`, prints the help and exits.
  *
- * @throws Error with a one-line message for the user
+ * @throws Error with a message for the user
  */
 export function parseArguments(): Arguments {
-  const { values } = parseArgs({
-    options: {
-      "no-cluster": { type: "boolean", default: false },
-      kubeconfig: { type: "string" },
-      context: { type: "string" },
-      host: { type: "string" },
-      help: { type: "boolean", short: "h" },
-    },
-  });
-  const { "no-cluster": noCluster, kubeconfig, context, host, help } = values;
+  const { "no-cluster": noCluster, kubeconfig, context, host, help } = parseOptions();
   if (help) {
     console.log(HELP);
     process.exit();
@@ -62,4 +53,21 @@ export function parseArguments(): Arguments {
     host: host ?? "host.docker.internal",
     noCluster,
   };
+}
+
+function parseOptions() {
+  try {
+    const { values } = parseArgs({
+      options: {
+        "no-cluster": { type: "boolean", default: false },
+        kubeconfig: { type: "string" },
+        context: { type: "string" },
+        host: { type: "string" },
+        help: { type: "boolean", short: "h" },
+      },
+    });
+    return values;
+  } catch (cause) {
+    throw new Error(`${(cause as Error).message}\n\n${HELP}`, { cause });
+  }
 }

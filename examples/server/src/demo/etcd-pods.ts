@@ -127,7 +127,9 @@ async function followPod(plane: ControlPlane, name: string, start: () => Promise
   const startPod = async (uid: string | undefined) => {
     if (uid === undefined) return undefined;
     const child = await start();
-    const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
+    // kubectl's READY column counts the containers that are both running and ready.
+    const containerStatuses = [{ name: "etcd", ready: true, state: { running: {} } }];
+    const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }], containerStatuses };
     await plane.request(`${path}/status`, { method: "PATCH", body: { metadata: { uid }, status } });
     return child;
   };

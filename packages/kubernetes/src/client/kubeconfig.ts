@@ -193,9 +193,9 @@ function toImpersonationHeaders(user: UserEntry): Record<string, string | string
   };
 }
 
-/** Names where each setting is valid, because `createServer` rejects the `cluster` key of a configuration file. */
+/** Names no flag or configuration key, because a program that calls `connectCluster()` has neither. */
 export const KUBECONFIG_ADVICE =
-  "use --kubeconfig FILE, or write cluster: { kubeconfig: FILE } in defineConfig() or gatewright.yaml. " +
+  "set KUBECONFIG to the path of a kubeconfig. " +
   "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
 
 function resolveKubeconfigFiles(kubeconfig?: string): string[] {
@@ -205,9 +205,9 @@ function resolveKubeconfigFiles(kubeconfig?: string): string[] {
   // Skip missing files, as kubectl does. `KubeConfig` would fail on them.
   const existing = files.filter((file) => existsSync(file));
   if (existing.length > 0) return existing;
-  throw createClusterConfigError(
-    `the kubeconfig ${files.join(" or ")} does not exist. Set KUBECONFIG, or ${KUBECONFIG_ADVICE}`,
-  );
+  // An explicit path takes precedence over KUBECONFIG.
+  const advice = kubeconfig ? "Correct the path, or omit it and" : "To connect to a cluster,";
+  throw createClusterConfigError(`the kubeconfig ${files.join(" or ")} does not exist. ${advice} ${KUBECONFIG_ADVICE}`);
 }
 
 /** The keys of a kubeconfig whose values are always file paths. */

@@ -18,7 +18,7 @@ const VARIABLES = [
 ];
 
 const KUBECONFIG_ADVICE =
-  "use --kubeconfig FILE, or write cluster: { kubeconfig: FILE } in defineConfig() or gatewright.yaml. " +
+  "set KUBECONFIG to the path of a kubeconfig. " +
   "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
 
 describe("findLogin(options)", () => {
@@ -145,12 +145,12 @@ describe("findLogin(options)", () => {
   });
 
   it("lists the searched files if there is no kubeconfig", async () => {
-    const advice = `Set KUBECONFIG, or ${KUBECONFIG_ADVICE}`;
+    const advice = `To connect to a cluster, ${KUBECONFIG_ADVICE}`;
     expect(await getLoginError()).to.equal(`the kubeconfig /home/.kube/config does not exist. ${advice}`);
     process.env["KUBECONFIG"] = [join(folder, "gone"), join(folder, "lost")].join(":");
     expect(await getLoginError()).to.equal(`the kubeconfig /gone or /lost does not exist. ${advice}`);
     expect(await getLoginError({ kubeconfig: join(folder, "absent") })).to.equal(
-      `the kubeconfig /absent does not exist. ${advice}`,
+      `the kubeconfig /absent does not exist. Correct the path, or omit it and ${KUBECONFIG_ADVICE}`,
     );
   });
 

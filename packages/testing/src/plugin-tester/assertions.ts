@@ -26,7 +26,10 @@ export function findProblem(testCase: ListedCase, admission: AdmissionResult): P
   const { allowed, errors: pluginErrors, object } = admission;
   if (pluginErrors.length > 0 && testCase.list !== "errors") {
     const causes = pluginErrors.map(({ code, message }) => `${code}: ${message}`);
-    const hint = testCase.list === "denies" ? ", and only deny() denies a request" : "";
+    const hint =
+      testCase.list === "denies"
+        ? ", and only deny() denies a request; if the error is intended, move the case from denies to errors"
+        : "";
     return { message: [`the plugin failed${hint}`, ...causes].join("\n") };
   }
   const isRejectedByApiServer = !allowed && admission.deniedBy === undefined && pluginErrors.length === 0;

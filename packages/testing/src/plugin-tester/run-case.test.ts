@@ -20,6 +20,7 @@ const issues: Record<string, [handle: Handle, ...texts: string[]]> = {
       throw new Error("fetch failed", { cause: new Error("connection refused") });
     },
     "only deny() denies a request",
+    "move the case from denies to errors",
     "caused by Error: connection refused",
   ],
   "a different result in a dry run": [

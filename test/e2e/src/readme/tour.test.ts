@@ -72,6 +72,11 @@ describe("npm start", () => {
     expect(await sh(denied)).to.include("denied the request");
   });
 
+  it("shows etcd's Pods as ready", async () => {
+    const countReady = async () => (await sh("kubectl get pods --namespace etcd")).match(/ 1\/1 +Running/g)?.length;
+    await until(async () => (await countReady()) === 3, "three ready Pods");
+  });
+
   it("prints a command that moves the leadership", async () => {
     const url = find(/curl (\S+transfer-leadership)/);
     const body = find(/transfer-leadership -d '(.*)'/);
