@@ -763,7 +763,7 @@ describe("Gatewright in a cluster", function () {
   step("leaves nothing behind after an uninstallation", async () => {
     await run(`
         gatewright manifests | kubectl delete -f -
-        kubectl delete resourcequotas,limitranges --all-namespaces \
+        kubectl delete resourcequotas,limitranges --all-namespaces --field-selector metadata.name=gatewright-quota \
           --selector 'app.kubernetes.io/managed-by=gatewright,!app.kubernetes.io/instance'`);
     expect(await findObjects()).to.equal("");
   }, ["unreviewed"]);

@@ -1,12 +1,8 @@
-import { execFile } from "node:child_process";
-import { readFile, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { promisify } from "node:util";
 import { describeServer, type PolicyRule } from "@gatewright/core";
 import { certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import { loadConfigFile } from "@gatewright/server";
-import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
@@ -15,10 +11,9 @@ import { configFile, gatewright, name, namespace } from "./gatewright-command.ts
 
 describe("the output of gatewright manifests, applied with kubectl", () => {
   let plane: ControlPlane;
-  let folder: string;
   let manifests: string;
   before(async () => {
-    ({ plane, folder } = await getSharedCluster());
+    ({ plane } = await getSharedCluster());
     manifests = await gatewright("manifests", "-c", configFile);
     // The etcd guard gets a Role in this namespace.
     await plane.request("/api/v1/namespaces", { body: { metadata: { name: "etcd" } } });
@@ -64,39 +59,7 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
     expect(await permissionsIn("default")).to.deep.equal(listPermissions(cluster));
     expect(await permissionsIn(namespace)).to.deep.equal(listPermissions([...cluster, ...own]));
   });
-
-  it("allows the documented command to delete only ConfigMaps that no ReplicaSet uses", async () => {
-    const listConfigMapNames = async () => {
-      const items = await list(`/api/v1/namespaces/${namespace}/configmaps`);
-      const names = items.map(({ metadata }: { metadata: { name: string } }) => metadata.name);
-      return names.filter((objectName: string) => objectName.includes("-config-")) as string[];
-    };
-    const replicaSets = `/apis/apps/v1/namespaces/${namespace}/replicasets`;
-    const [old] = await list(replicaSets);
-    const [unused] = await listConfigMapNames();
-    const changed = join(folder, "changed.yaml");
-    await writeFile(changed, (await readFile(configFile, "utf8")).replace("pods: 50", "pods: 60"));
-    await apply(await gatewright("manifests", "-c", changed));
-    await waitUntil(async () => (await list(replicaSets)).length === 2, { what: "a ReplicaSet" });
-    await deleteUnusedConfigMaps(plane);
-    expect(await listConfigMapNames()).to.have.length(2);
-    await plane.request(`${replicaSets}/${old.metadata.name}`, { method: "DELETE" });
-    await deleteUnusedConfigMaps(plane);
-    expect(await listConfigMapNames())
-      .to.have.length(1)
-      .and.not.to.include(unused);
-  });
 });
-
-/** Runs the shell command of docs/operations.md that deletes ConfigMaps. */
-async function deleteUnusedConfigMaps({ kubeconfig, dir }: ControlPlane): Promise<void> {
-  const page = await readFile(new URL("../../../../docs/operations.md", import.meta.url), "utf8");
-  const blocks = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, block = ""]) => block);
-  const command = blocks.find((block) => block.includes("get configmaps")) ?? expect.fail(page);
-  const { kubectl } = await findControlPlane();
-  const env = { PATH: `${dirname(kubectl)}:/usr/bin:/bin`, HOME: dir, KUBECONFIG: kubeconfig };
-  await promisify(execFile)("sh", ["-euc", command], { env });
-}
 
 /**
  * Returns the rules that the plugins declare, and those that the server needs for its certificate and its registration:

@@ -1,0 +1,108 @@
+// Runs the documented commands that select objects for deletion, beside objects that they must leave alone.
+import { execFile } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { promisify } from "node:util";
+import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { findSnippets } from "../../../scripts/snippets.ts";
+import { gatewright } from "./plugins/gatewright-command.ts";
+
+const IN_NAMESPACE = "--namespace gatewright-system";
+
+async function findBlock(page: string, part: string): Promise<string> {
+  const block = findSnippets(page, await readFile(page, "utf8")).find(({ code }) => code.includes(part));
+  return block?.code ?? expect.fail(`${page} has no block with "${part}"`);
+}
+
+describe("the documented commands that delete objects", () => {
+  let plane: ControlPlane;
+  before(async () => {
+    plane = await startControlPlane();
+  });
+  after(() => plane?.stop());
+
+  /** Like a user's terminal, this continues after a failed command. */
+  async function shell(commands: string): Promise<string> {
+    const PATH = `${dirname((await findControlPlane()).kubectl)}:/usr/bin:/bin`;
+    const options = { cwd: plane.dir, env: { PATH, HOME: plane.dir, KUBECONFIG: plane.kubeconfig } };
+    return (await promisify(execFile)("sh", ["-c", `${commands}\nexit 0`], options)).stdout.trim();
+  }
+  const list = async (args: string) => (await shell(`kubectl get ${args} --output name`)).split("\n").filter(Boolean);
+
+  async function generate(name: string, runAsUser: number, ...args: string[]): Promise<string> {
+    const file = join(plane.dir, "gatewright.yaml");
+    const plugins = [{ plugin: "@gatewright/plugin-run-as-nonroot", config: { runAsUser } }];
+    const deployment = { name, namespace: "gatewright-system", image: "a:1", grafanaDashboard: { enabled: true } };
+    const config = { deployment, metrics: { port: 9090 }, webhooks: { [`${name}.example.com`]: { plugins } } };
+    await writeFile(file, JSON.stringify(config));
+    return gatewright("manifests", "-c", file, ...args);
+  }
+  async function apply(input: string): Promise<void> {
+    const { exitCode, stderr } = await plane.kubectl(["apply", "--server-side", "-f", "-"], { input });
+    expect(exitCode, stderr).to.equal(0);
+  }
+
+  it("delete only this installation's unused ConfigMaps, and none if they can't list the ReplicaSets", async () => {
+    const cleanUp = await findBlock("docs/operations.md", "get configmaps");
+    const listConfigMaps = () => list(`configmaps ${IN_NAMESPACE} --field-selector metadata.name!=kube-root-ca.crt`);
+    await generate("gatewright", 1, "-o", "kustomize", "--output-dir", join(plane.dir, "base"));
+    await apply(await shell("kubectl kustomize base"));
+    await apply(await generate("gatewright", 2));
+    const unused = (await listConfigMaps()).filter((name) => name.includes("-config-"));
+    expect(unused).to.have.length(2);
+    await apply(await generate("second", 1));
+    await shell(`
+      kubectl delete deployments --all ${IN_NAMESPACE}
+      kubectl create configmap sidecar-config-prod ${IN_NAMESPACE}
+      kubectl create configmap gatewright-config-0123456789 ${IN_NAMESPACE}`);
+    const waitForReplicaSets = (count: number) =>
+      waitUntil(async () => (await list(`replicasets ${IN_NAMESPACE}`)).length === count);
+    await waitForReplicaSets(0);
+    for (const revision of [1, 2]) {
+      await apply(await generate("gatewright", 10 + revision));
+      await waitForReplicaSets(revision);
+    }
+    // A paused Deployment has no ReplicaSet for its new ConfigMap yet.
+    await shell(`kubectl rollout pause deployment/gatewright ${IN_NAMESPACE}`);
+    await apply(await generate("gatewright", 20));
+    const all = await listConfigMaps();
+    expect(all).to.have.length(10).and.include("configmap/gatewright-dashboard");
+
+    await shell(`
+      kubectl create role cleaner --verb get,list,watch,delete --resource configmaps,deployments ${IN_NAMESPACE}
+      kubectl create rolebinding cleaner --role cleaner --user cleaner ${IN_NAMESPACE}`);
+    await waitUntil(async () => (await list(`configmaps ${IN_NAMESPACE} --as cleaner`)).length > 0);
+    await shell(cleanUp.replaceAll("kubectl ", "kubectl --as cleaner "));
+    expect(await listConfigMaps()).to.deep.equal(all);
+    await shell(cleanUp);
+    expect(await listConfigMaps()).to.deep.equal(all.filter((name) => !unused.includes(name)));
+  });
+
+  it("can uninstall the server without its namespace", async () => {
+    const manifests = await generate("guest", 1);
+    await apply(manifests);
+    await writeFile(join(plane.dir, "guest.yaml"), manifests);
+    const [selector] = /--selector '!pod-security[^']*'/.exec(await readFile("docs/deploying.md", "utf8")) ?? [];
+    expect(selector).to.be.a("string");
+    await shell(`cat guest.yaml | kubectl delete -f - ${selector}`);
+    expect(await list("-f guest.yaml --ignore-not-found")).to.deep.equal(["namespace/gatewright-system"]);
+    expect(await shell("kubectl get namespace gatewright-system")).to.include("Active");
+  });
+
+  it("select the plugins' quotas and RoleBindings, but not a user's copies of them", async () => {
+    await shell(`
+      for name in gatewright-quota copy; do kubectl create quota $name --hard pods=1; done
+      for name in gatewright-owners gatewright-members copy; do
+        kubectl create rolebinding $name --clusterrole view --group gatewright-owners
+      done
+      kubectl label resourcequotas,rolebindings --all app.kubernetes.io/managed-by=gatewright`);
+    const listed = await shell(await findBlock("packages/plugin-namespace-tenancy/README.md", "get rolebindings"));
+    expect(listed.match(/(?<=^default +)\S+/gm)).to.have.members(["gatewright-owners", "gatewright-members"]);
+    await shell(await findBlock("docs/operations.md", "delete resourcequotas"));
+    expect(await list("resourcequotas")).to.deep.equal(["resourcequota/copy"]);
+    await shell(await findBlock("docs/operations.md", "delete rolebindings"));
+    expect(await list("rolebindings")).to.deep.equal(["rolebinding.rbac.authorization.k8s.io/copy"]);
+  });
+});
