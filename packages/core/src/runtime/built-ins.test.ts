@@ -1,8 +1,10 @@
+import { execFileSync } from "node:child_process";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
-import { type Handler, plugin, podRequest, reviewWith } from "../../test/reviews.ts";
+import { createReview, type Handler, plugin, podRequest, reviewWith } from "../../test/reviews.ts";
+import { certificateFolder } from "../../test/servers.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { restoreBuiltIns } from "./built-ins.ts";
 
@@ -52,5 +54,27 @@ describe("prototype pollution without the watchdog", () => {
     const { reviewers } = await createPipeline({ webhooks: { "a.example.com": { plugins: [requireTeam] } } });
     setPath({}, "__proto__.team");
     expect(await reviewers.get("/validate/a.example.com")?.review(podRequest())).to.include({ kind: "deny" });
+  });
+});
+
+describe("a server in node --disable-proto=throw", () => {
+  it("serves reviews", async () => {
+    const script = `
+      import { definePlugin, serve } from ${JSON.stringify(import.meta.resolve("../index.ts"))};
+      const handle = ({ object }) => void (object.metadata.annotations = { team: "a" });
+      const label = definePlugin({ name: "label", mutate: { on: { "v1/pods": ["CREATE"] }, handle } });
+      const [folder, body] = process.argv.slice(1);
+      const webhooks = { "a.example.com": { plugins: [label()] } };
+      const { url } = await serve({ webhooks, port: 0, log: "silent", tls: { development: { folder } } });
+      const init = { method: "POST", headers: { "Content-Type": "application/json" }, body };
+      console.log(await (await fetch(url + "/mutate/a.example.com", init)).text());
+      process.exit();`;
+    const flags = ["--disable-proto=throw", "--no-warnings", "--input-type=module"];
+    const args = [...flags, "--eval", script, await certificateFolder(), String(createReview())];
+    const output = execFileSync(process.execPath, args, {
+      encoding: "utf8",
+      env: { NODE_TLS_REJECT_UNAUTHORIZED: "0" },
+    });
+    expect(JSON.parse(output).response).to.include({ allowed: true, patchType: "JSONPatch" });
   });
 });

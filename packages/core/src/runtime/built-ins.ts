@@ -17,7 +17,8 @@ const { keys, getOwnPropertyNames } = Object;
 
 function listMethods(path: string, object: object): BuiltInMethod[] {
   const owner = object as Members;
-  const names = getOwnPropertyNames(owner).filter((key) => typeof owner[key] === "function");
+  // Reading `__proto__` throws with `node --disable-proto=throw`.
+  const names = getOwnPropertyNames(owner).filter((key) => key !== "__proto__" && typeof owner[key] === "function");
   return names.map((key) => ({ owner, key, method: owner[key] as object, path: `${path}.${key}` }));
 }
 
