@@ -3,7 +3,7 @@ import { clone } from "../json/clone.ts";
 import type { IntegerDigits } from "../json/exact-integers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
-import { getAttributes, matchesAnyRule, matchesRule } from "../k8s/rule.ts";
+import { getAttributes, matchesAnyRule, matchesResource, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
 import { toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
@@ -138,7 +138,12 @@ function createReviewer(
   function listMismatches(matched: readonly LoadedPlugin[], request: AdmissionRequest): LoadedPlugin[] {
     // With `Exact`, the administrator has chosen to let other versions pass.
     if (onVersionMismatch === undefined || endpoint.matchPolicy === "Exact") return [];
-    const unmatched = plugins.filter((plugin) => !matched.includes(plugin));
+    // Filter by resource first, so that plugins for other resources cost next to nothing.
+    const { resource, subresource } = getAttributes(request);
+    const candidates = allRules.filter(({ rule }) => matchesResource(rule.resources, resource, subresource));
+    const unmatched = [...new Set(candidates.map(({ plugin }) => plugin))].filter(
+      (plugin) => !matched.includes(plugin),
+    );
     return findVersionMismatches(unmatched, phase, request, onVersionMismatch);
   }
 
