@@ -28,6 +28,7 @@ export {
   CLOCK_SKEW_MS,
   createCa,
   createCertificate,
+  hasHosts,
   joinCas,
   readSigningCa,
   readTrustedCertificate,

@@ -3,6 +3,7 @@ import { generateKeyPairSync, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { catchError, createAuthority, temporaryFolders } from "../../test/test-authority.ts";
@@ -33,6 +34,17 @@ describe("ensureDevelopmentCertificate(options)", () => {
   const write = async (folder: string, files: Readonly<Record<string, string>>) => {
     for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content);
   };
+
+  it("issues nothing from a CA that isn't valid yet, and names the files to delete", async () => {
+    const folder = await newFolder();
+    mock.timers.enable({ apis: ["Date"], now: Date.now() + 36_000_000 });
+    const { certFile } = await ensureDevelopmentCertificate({ folder }).finally(() => mock.timers.reset());
+    const before = await read(certFile);
+    const error = await ensureDevelopmentCertificate({ folder }).catch((thrown: unknown) => thrown);
+    expect(error).to.include({ code: "GW_CERTIFICATE" });
+    expect(String(error)).to.match(/\dZ.*\dZ.*clocks.*delete ca.key, ca.crt, tls.key, tls.crt in /);
+    expect(await read(certFile)).to.equal(before);
+  });
 
   it("creates a certificate for localhost and its IP addresses by default", async () => {
     const created = await ensureDevelopmentCertificate({ folder: await newFolder() });

@@ -56,7 +56,7 @@ async function ensureValidFiles(folder: string, hosts: readonly string[]): Promi
   // Check again after each attempt, because another process may have written a certificate for other hosts.
   while (true) {
     const existing = await readFiles(folder);
-    const renewed = await renewCertificate(existing, hosts);
+    const renewed = await renewCertificate(existing, hosts, `delete ${FILE_NAMES.join(", ")} in ${folder}`);
     if (renewed === existing) return;
     await replaceFiles(folder, existing, renewed, hosts);
   }

@@ -1,6 +1,12 @@
 import { type KeyObject, X509Certificate } from "node:crypto";
 import { toCanonicalHost } from "./canonical-hosts.ts";
-import { type Certificate, parseKey, readCertificates, verifyCertificate } from "./certificate.ts";
+import {
+  type Certificate,
+  createCertificateError,
+  parseKey,
+  readCertificates,
+  verifyCertificate,
+} from "./certificate.ts";
 import { generateKey, issueCa, issueLeaf, type SigningCa, type ValidityPeriod } from "./issue-certificate.ts";
 import { findTrustError } from "./verify-chain.ts";
 
@@ -24,6 +30,12 @@ export function readTrustedCertificate(data: CertificateData): Certificate | und
   } catch {
     return undefined;
   }
+}
+
+/** Returns whether a certificate lists all hosts, which must be in the form that `toCanonicalHosts` returns. @internal */
+export function hasHosts({ subjectAltNames }: Certificate, hosts: readonly string[]): boolean {
+  const names = subjectAltNames.map(toCanonicalHost);
+  return hosts.every((host) => names.includes(host));
 }
 
 /** Returns the CA of `ca.key`, or undefined if this CA cannot sign certificates. @internal */
@@ -85,19 +97,37 @@ export function joinCas(...bundles: readonly (string | undefined)[]): string {
  * Otherwise returns the same object. Creates a new CA only if the current one cannot sign certificates.
  *
  * @param hosts - in the form that `toCanonicalHosts` returns
+ * @param resetAdvice - how a user gets a new CA, for the error message
+ * @throws GatewrightError `GW_CERTIFICATE` if the CA isn't valid yet
  * @internal
  */
-export async function renewCertificate(data: CertificateData, hosts: readonly string[]): Promise<CertificateData> {
+export async function renewCertificate(
+  data: CertificateData,
+  hosts: readonly string[],
+  resetAdvice: string,
+): Promise<CertificateData> {
   const certificate = readTrustedCertificate(data);
   const ca = readSigningCa(data);
-  const currentHosts = (certificate?.subjectAltNames ?? []).map(toCanonicalHost);
-  if (certificate !== undefined && hosts.every((host) => currentHosts.includes(host))) {
+  if (certificate !== undefined && hasHosts(certificate, hosts)) {
     const expiryMs = certificate.notAfter.getTime();
     // Don't renew a certificate that expires with its CA, because a new one wouldn't last any longer.
     const expiresWithCa = ca !== undefined && getExpiryMs(ca.cert) <= expiryMs;
     if (expiresWithCa || expiryMs - Date.now() > RENEW_BEFORE_MS) return data;
   }
+  if (ca !== undefined) assertAlreadyValid(ca, resetAdvice);
   // The new certificate keeps all hosts. Otherwise, old and new replicas would replace each other's certificate.
+  const currentHosts = (certificate?.subjectAltNames ?? []).map(toCanonicalHost);
   const issued = await createCertificate(ca ?? (await createCa()), [...hosts, ...currentHosts]);
   return { ...data, ...issued, "ca.crt": joinCas(issued["ca.crt"], data["ca.crt"]) };
+}
+
+/** Rejects a CA from the future, instead of replacing it, because this machine's clock may be the wrong one. */
+function assertAlreadyValid(ca: SigningCa, resetAdvice: string): void {
+  const { validFromDate } = new X509Certificate(ca.cert);
+  const now = new Date();
+  if (validFromDate <= now) return;
+  throw createCertificateError(
+    `cannot issue a certificate, because the CA is not valid before ${validFromDate.toISOString()}, ` +
+      `and the time here is ${now.toISOString()}: check the clocks. Only if the CA's date is wrong, ${resetAdvice}`,
+  );
 }

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { type ClusterConnection, ClusterError, GatewrightError } from "@gatewright/core";
-import { type Cache, startCache } from "@gatewright/core/cluster";
+import { type Cache, type CallOptions, startCache } from "@gatewright/core/cluster";
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import {
   type Certificate,
@@ -9,6 +9,8 @@ import {
   type CertificateData,
   type CertificateSource,
   findTrustError,
+  hasHosts,
+  readTrustedCertificate,
   renewCertificate,
   toCanonicalHosts,
   verifyCertificate,
@@ -49,11 +51,15 @@ interface LoadedCertificate {
   readonly certificate: Certificate;
 }
 
-/** Startup fails if the server can't read or write the Secret for this long. */
+/** Startup fails if the server can't read or store a usable certificate for this long. */
 const STARTUP_TIMEOUT_MS = 30_000;
 const RETRY_MS = 2_000;
 /** Interval between periodic syncs. A change to the Secret triggers a sync immediately. */
 const SYNC_INTERVAL_MS = 10_000;
+/** Outlasts another vendor's hanging webhook, for which the API server waits up to 30 s. */
+const BACKGROUND_WRITE_TIMEOUT_MS = 35_000;
+/** Limits the immediate retries after a conflict, because a webhook can deny every write with the same status. */
+const MAX_WRITE_ATTEMPTS = 5;
 
 /** Implements `selfManagedCertificate`. */
 export async function openCertificate(
@@ -80,6 +86,7 @@ class CertificateManager {
   readonly #listeners = new Set<(certificate: Certificate) => void>();
   readonly #closing = new AbortController();
   readonly #loop = createSyncLoop(this.#closing.signal);
+  readonly #errorFilter = createRepeatFilter();
   /** What this replica is serving, which can differ from what is stored in the Secret. */
   #loaded: LoadedCertificate | undefined;
   /** Watches the Secret, only to trigger a sync. The sync itself reads from the API server. */
@@ -131,6 +138,8 @@ class CertificateManager {
       try {
         await this.#sync();
       } catch (err) {
+        // Only the renewal has failed, so serve the stored certificate, and retry in the background.
+        if (this.#loaded !== undefined) return this.#report(err as Error);
         const hasTimedOut = performance.now() - startedAt > STARTUP_TIMEOUT_MS;
         if (hasTimedOut || !(err instanceof ClusterError)) throw err;
         this.#context.log.warn({ err }, "cannot read or write the certificate's Secret yet; retrying");
@@ -139,38 +148,63 @@ class CertificateManager {
     }
   }
 
-  /** Syncs periodically and whenever the Secret changes. Reports a repeated error only once. */
+  /** Syncs periodically and whenever the Secret changes. */
   #syncUntilClosed(): Promise<void> {
-    const errorFilter = createRepeatFilter();
+    const { signal } = this.#closing;
     const sync = async () => {
       try {
-        await this.#sync();
-        errorFilter.reset();
+        await this.#sync({ signal, timeoutMs: BACKGROUND_WRITE_TIMEOUT_MS });
+        this.#errorFilter.reset();
       } catch (error) {
-        if (errorFilter.shouldLog((error as Error).message)) this.#context.onError(error as Error);
+        if (!signal.aborted) this.#report(error as Error);
       }
       return SYNC_INTERVAL_MS;
     };
     return this.#loop.run(sync, { initialDelayMs: SYNC_INTERVAL_MS, ref: false });
   }
 
+  /** Reports a repeated error only once, even if its message contains the current time. */
+  #report(error: Error): void {
+    const withoutTimes = error.message.replaceAll(/T[\d:.]+Z/g, "");
+    if (this.#errorFilter.shouldLog(withoutTimes)) this.#context.onError(error);
+  }
+
   /** Reads the certificate from the Secret. Creates, renews or restores the certificate if necessary. */
-  async #sync(): Promise<void> {
+  async #sync(writeOptions: CallOptions = {}, attempt = 1): Promise<void> {
     const { log } = this.#context;
     const existing = await this.#readSecret();
     const stored = decodeSecret(existing);
     const loaded = this.#loaded?.data;
     const isChanged = loaded !== undefined && !isDeepStrictEqual(loaded, stored);
     const mustRestore = isChanged && (await this.#mustRestore(loaded, stored));
-    const data = await renewCertificate(mustRestore ? loaded : stored, this.#hosts);
-    // `renewCertificate` returns its argument if nothing needs renewing, so this is true after a restore or a renewal.
-    if (data !== stored) {
-      // If another replica wrote first, start over with its certificate.
-      if (!(await this.#writeSecret(existing, data))) return this.#sync();
-      if (mustRestore) log.warn({ secret: this.#secret }, "restored the certificate in its Secret");
-      else log.info({ secret: this.#secret }, "stored a new certificate in its Secret");
+    const current = mustRestore ? loaded : stored;
+    const certificate = readTrustedCertificate(current);
+    const isUsable = certificate !== undefined && hasHosts(certificate, this.#hosts);
+    // A renewal can fail or hang, so first load a usable certificate, or restore it and renew it in the next sync.
+    if (isUsable) this.#load(current);
+    const data = isUsable && mustRestore ? current : await this.#renew(current);
+    // `renewCertificate` returns its argument if nothing needs renewing.
+    if (data === stored) return;
+    try {
+      const method = existing === undefined ? "create" : "update";
+      const changed = encodeSecret(this.#secret, existing, data);
+      await this.#connection[method](SECRETS, changed, { fieldManager: "gatewright", ...writeOptions });
+    } catch (error) {
+      // If another client has created, changed or deleted the Secret in the meantime, start over with its version.
+      const { status } = error as { status?: number };
+      const isConflict = status === 409 || (status === 404 && existing !== undefined);
+      if (isConflict && attempt < MAX_WRITE_ATTEMPTS) return this.#sync(writeOptions, attempt + 1);
+      throw error;
     }
+    if (mustRestore) log.warn({ secret: this.#secret }, "restored the certificate in its Secret");
+    else log.info({ secret: this.#secret }, "stored a new certificate in its Secret");
+    // Serve a new certificate only once it's stored, or the expiry metric would hide a failing renewal.
     this.#load(data);
+  }
+
+  #renew(data: CertificateData): Promise<CertificateData> {
+    const { name, namespace } = this.#secret;
+    return renewCertificate(data, this.#hosts, `restart the replicas, and then delete the Secret ${namespace}/${name}`);
   }
 
   /** Makes `data` the current certificate, and notifies the listeners if the certificate or its CAs have changed. */
@@ -216,19 +250,5 @@ class CertificateManager {
       );
     }
     return existing;
-  }
-
-  /** Returns false if another client has created, changed or deleted the Secret since it was read. */
-  async #writeSecret(existing: Secret | undefined, data: CertificateData): Promise<boolean> {
-    const method = existing === undefined ? "create" : "update";
-    try {
-      const changed = encodeSecret(this.#secret, existing, data);
-      await this.#connection[method](SECRETS, changed, { fieldManager: "gatewright" });
-      return true;
-    } catch (error) {
-      const { status } = error as { status?: number };
-      if (status === 409 || (status === 404 && method === "update")) return false;
-      throw error;
-    }
   }
 }

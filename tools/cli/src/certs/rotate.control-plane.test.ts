@@ -1,5 +1,7 @@
+import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:tls";
+import { promisify } from "node:util";
 import { createServer, definePlugin, type Server } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { readCertificates } from "@gatewright/core/tls";
@@ -108,6 +110,24 @@ describe("gatewright certs rotate, with a real API server", () => {
     expect(readCertificates(atob(newBundle)).certificates).to.have.length(1);
     await handshake(newBundle);
     expect(await handshake(oldBundle).catch((error: Error) => error)).to.be.an("error");
+  });
+
+  it("fails if the replica restores the old CA, because the command's clock is two hours ahead", async () => {
+    await plane.kubectl(["delete", "validatingwebhookconfiguration", "hook", "--ignore-not-found"]);
+    const oldBundle = await readCaBundle();
+    const script = `
+      import { mock } from "node:test";
+      import { connectCluster } from "@gatewright/kubernetes";
+      import { rotateCa } from "./rotate.ts";
+      mock.timers.enable({ apis: ["Date"], now: Date.now() + 7_200_000 });
+      const namespace = "default";
+      const target = { secret: { name: "kept", namespace }, service: { name: "hook", namespace }, hosts: [] };
+      await rotateCa(await connectCluster(), target, { showProgress() {}, timeoutSeconds: 60, settleMs: 5_000 })
+        .catch(({ exitCode, message }) => console.log(exitCode, message));`;
+    const options = { cwd: import.meta.dirname, env: { KUBECONFIG: plane.kubeconfig } };
+    const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script], options);
+    expect(stdout).to.match(/^1 .*restored the old CA.*clock/s);
+    await handshake(oldBundle);
   });
 
   it("exits with 1 if the Secret does not exist, or Gatewright does not manage it", async () => {

@@ -37,7 +37,8 @@ export interface RotateOptions {
  * Replaces the CA and the certificate in a server's Secret. API servers trust the old and the new CA meanwhile, so no
  * call fails. After an interruption, call the function again.
  *
- * @throws CommandError if the Secret does not exist or is not managed by Gatewright, or after `timeoutSeconds`
+ * @throws CommandError if the Secret does not exist or is not managed by Gatewright, after `timeoutSeconds`, or if a
+ *   replica has restored the old CA
  */
 export async function rotateCa(
   connection: ClusterConnection,
@@ -65,9 +66,13 @@ export async function rotateCa(
   await delay(settleMs);
 
   // 3. Drop the old CA, unless a concurrent rotation has replaced ours in the meantime.
-  await updateSecret(connection, secret, (data) =>
-    data["ca.key"] === issued["ca.key"] ? { ...data, "ca.crt": ca.cert } : data,
-  );
+  await updateSecret(connection, secret, (data) => {
+    if (data["ca.key"] === previous["ca.key"]) {
+      const message = `the CA was not replaced, because a replica has restored the old CA\nreplicas reject a CA that isn't valid yet, so compare their clocks with this machine's (${new Date().toISOString()}), and run the command again`;
+      throw new CommandError(message, exitCodes.rejected);
+    }
+    return data["ca.key"] === issued["ca.key"] ? { ...data, "ca.crt": ca.cert } : data;
+  });
 }
 
 /** Waits until every `caBundle` that trusts the old certificate also trusts the new one. */
