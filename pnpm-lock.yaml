@@ -353,7 +353,7 @@ importers:
         specifier: ^15.7.0
         version: 15.7.0(koa@3.3.0)(supports-color@8.1.1)
       '@peculiar/x509':
-        specifier: ^2.2.0
+        specifier: ^1.14.2 || ^2.2.0
         version: 2.2.0
       '@prometheus-io/client':
         specifier: ^0.16.1
@@ -429,6 +429,12 @@ importers:
       '@gatewright/core':
         specifier: workspace:*
         version: link:../core
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+      undici-6:
+        specifier: npm:undici@6.29.2
+        version: undici@6.29.2
 
   packages/kubernetes-types: {}
 
@@ -6532,6 +6538,10 @@ packages:
 
   undici-types@8.9.0:
     resolution: {integrity: sha512-KTDyRTYX8sWmKXAikPHHSyc63CRPETMctyjKFupcC6OBLXT3xsN0e9aF7m+mIXutFWpUXuedtowG7iLOzp0kQg==}
+
+  undici@6.29.2:
+    resolution: {integrity: sha512-C+UmjyhIX6k9Mtr3VtxoPU6FmxV44MSEX/y/TSJG67OkAAYdrCUyBf9V9WGGejinKm/x3vj9CYCTmF5NV0cq2w==}
+    engines: {node: '>=18.17'}
 
   undici@7.30.2:
     resolution: {integrity: sha512-mLyPQnHwUxaM/rideoK/+KL8DaAJLRl4aBCfmX444aCSLnIaomqPLtNRe2jdCYcsk5wZzXrDIQC8ZeYNRAYyIA==}
@@ -12729,6 +12739,8 @@ snapshots:
   undici-types@7.24.6: {}
 
   undici-types@8.9.0: {}
+
+  undici@6.29.2: {}
 
   undici@7.30.2: {}
 

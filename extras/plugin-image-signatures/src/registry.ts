@@ -1,3 +1,4 @@
+import "./load-undici.ts";
 import { createHash } from "node:crypto";
 import {
   type buildConnector,

@@ -14,7 +14,11 @@ export interface ConnectProxy extends AsyncDisposable {
 export async function startConnectProxy(): Promise<ConnectProxy> {
   const targets: string[] = [];
   const sockets = new Set<Socket>();
-  const server = createServer();
+  // Newer versions of undici don't tunnel plain HTTP.
+  const server = createServer((request, response) => {
+    targets.push(request.headers.host ?? "");
+    response.writeHead(501).end();
+  });
   server.on("connect", (request, client: Socket) => {
     const target = request.url ?? "";
     targets.push(target);

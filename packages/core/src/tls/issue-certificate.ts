@@ -1,6 +1,7 @@
 import { createHash, createPublicKey, generateKeyPair, type KeyObject } from "node:crypto";
 import { isIP } from "node:net";
 import { promisify } from "node:util";
+import { createCertificateError, toOneLineMessage } from "./certificate.ts";
 
 const SIGNING_ALGORITHM = { name: "ECDSA", hash: "SHA-256" };
 
@@ -30,7 +31,11 @@ export async function generateKey(): Promise<KeyObject> {
  * `name`, so that its existing certificates stay valid.
  * @internal
  */
-export async function issueCa(key: KeyObject, name: string, dates: ValidityPeriod): Promise<string> {
+export function issueCa(key: KeyObject, name: string, dates: ValidityPeriod): Promise<string> {
+  return signCa(key, name, dates).catch(explainLibraryConflict);
+}
+
+async function signCa(key: KeyObject, name: string, dates: ValidityPeriod): Promise<string> {
   const { x509, privateKey, publicKey } = await loadSigner(key);
   const { keyCertSign, cRLSign } = x509.KeyUsageFlags;
   // The digest distinguishes the CAs of several folders in a trust store.
@@ -65,7 +70,11 @@ export interface LeafRequest extends ValidityPeriod {
  * Returns the certificate in PEM format.
  * @internal
  */
-export async function issueLeaf(
+export function issueLeaf(key: KeyObject, ca: SigningCa, request: LeafRequest): Promise<string> {
+  return signLeaf(key, ca, request).catch(explainLibraryConflict);
+}
+
+async function signLeaf(
   key: KeyObject,
   ca: SigningCa,
   { commonName, hosts, usage, notBefore, notAfter }: LeafRequest,
@@ -93,12 +102,22 @@ export async function issueLeaf(
   return `${certificate.toString("pem")}\n`;
 }
 
+/** Rethrows an error. Each copy of asn1-schema has its own registry, and doesn't find the other's schemas. */
+function explainLibraryConflict(error: unknown): never {
+  if (!toOneLineMessage(error).includes("Cannot get schema for")) throw error;
+  throw createCertificateError(
+    "cannot issue a certificate, because this process has loaded more than one copy of @peculiar/asn1-schema: " +
+      "deduplicate it (npm dedupe or pnpm dedupe) and avoid @peculiar/x509 3, or provide a certificate with tls.files",
+    error,
+  );
+}
+
 /** Loads the certificate library, and converts a private key and its public key to Web Crypto keys for it. */
 async function loadSigner(key: KeyObject) {
   const algorithm = { name: "ECDSA", namedCurve: "P-256" };
   return {
     // Loaded on first use, because this takes longer than the rest of startup. It needs the Reflect polyfill.
-    // We stay on version 2, because 3 can't share a process with version 1, which selfsigned and acme-client use.
+    // We exclude version 3, because it can't share a process with version 1, which selfsigned and acme-client use.
     x509: await import("reflect-metadata").then(() => import("@peculiar/x509")),
     privateKey: key.toCryptoKey(algorithm, false, ["sign"]),
     publicKey: createPublicKey(key).toCryptoKey(algorithm, true, ["verify"]),

@@ -1,3 +1,4 @@
+import "../load-undici.ts";
 import type { IncomingHttpHeaders } from "node:http";
 import type { RequestOptions } from "node:https";
 import { KubeConfig, type RequestContext } from "@kubernetes/client-node";
