@@ -9,7 +9,7 @@ import type { Logger } from "@gatewright/core";
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { LOGIN_TIMEOUT_MS } from "../kubeconfig/exec-plugin.ts";
 import { createClusterConfigError, getErrorMessage } from "./errors.ts";
-import { KUBECONFIG_ADVICE, type Login, readToken } from "./kubeconfig.ts";
+import { type Login, readToken, TEST_ADVICE } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
 /** Token and certificate files are read again once the credentials are this old. */
@@ -40,9 +40,11 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
   const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port } = process.env;
   const tokenFile = join(folder, "token");
   if (!existsSync(tokenFile)) {
+    // Don't suggest KUBECONFIG, which `inCluster: true` ignores.
     throw createClusterConfigError(
       `the service account's token ${tokenFile} does not exist. In a Pod, set automountServiceAccountToken: true ` +
-        `in the Pod or the ServiceAccount. Outside of a Pod, ${KUBECONFIG_ADVICE}`,
+        "in the Pod or the ServiceAccount. Outside of a Pod, pass --kubeconfig FILE to the CLI, or use " +
+        `{ kubeconfig: FILE } as the configuration's cluster or as the options of connectCluster(). ${TEST_ADVICE}`,
     );
   }
   return {

@@ -193,9 +193,7 @@ function toImpersonationHeaders(user: UserEntry): Record<string, string | string
   };
 }
 
-/** Names no flag or configuration key, because a program that calls `connectCluster()` has neither. */
-export const KUBECONFIG_ADVICE =
-  "set KUBECONFIG to the path of a kubeconfig. " +
+export const TEST_ADVICE =
   "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
 
 function resolveKubeconfigFiles(kubeconfig?: string): string[] {
@@ -205,9 +203,9 @@ function resolveKubeconfigFiles(kubeconfig?: string): string[] {
   // Skip missing files, as kubectl does. `KubeConfig` would fail on them.
   const existing = files.filter((file) => existsSync(file));
   if (existing.length > 0) return existing;
-  // An explicit path takes precedence over KUBECONFIG.
-  const advice = kubeconfig ? "Correct the path, or omit it and" : "To connect to a cluster,";
-  throw createClusterConfigError(`the kubeconfig ${files.join(" or ")} does not exist. ${advice} ${KUBECONFIG_ADVICE}`);
+  // Name no flag, because a program that calls `connectCluster()` has none. An explicit path overrides KUBECONFIG.
+  const advice = kubeconfig ? "Check the path" : "Set KUBECONFIG to the path of a kubeconfig";
+  throw createClusterConfigError(`the kubeconfig ${files.join(" or ")} does not exist. ${advice}. ${TEST_ADVICE}`);
 }
 
 /** The keys of a kubeconfig whose values are always file paths. */

@@ -17,9 +17,7 @@ const VARIABLES = [
   "no_proxy",
 ];
 
-const KUBECONFIG_ADVICE =
-  "set KUBECONFIG to the path of a kubeconfig. " +
-  "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
+const TEST_ADVICE = "In a test, start the configuration with startTestServer() from @gatewright/testing/control-plane";
 
 describe("findLogin(options)", () => {
   const environment = { ...process.env };
@@ -145,19 +143,20 @@ describe("findLogin(options)", () => {
   });
 
   it("lists the searched files if there is no kubeconfig", async () => {
-    const advice = `To connect to a cluster, ${KUBECONFIG_ADVICE}`;
+    const advice = `Set KUBECONFIG to the path of a kubeconfig. ${TEST_ADVICE}`;
     expect(await getLoginError()).to.equal(`the kubeconfig /home/.kube/config does not exist. ${advice}`);
     process.env["KUBECONFIG"] = [join(folder, "gone"), join(folder, "lost")].join(":");
     expect(await getLoginError()).to.equal(`the kubeconfig /gone or /lost does not exist. ${advice}`);
     expect(await getLoginError({ kubeconfig: join(folder, "absent") })).to.equal(
-      `the kubeconfig /absent does not exist. Correct the path, or omit it and ${KUBECONFIG_ADVICE}`,
+      `the kubeconfig /absent does not exist. Check the path. ${TEST_ADVICE}`,
     );
   });
 
   it("names the token file if the Pod has no service account token", async () => {
     const message =
       "the service account's token /account/token does not exist. In a Pod, set automountServiceAccountToken: true " +
-      `in the Pod or the ServiceAccount. Outside of a Pod, ${KUBECONFIG_ADVICE}`;
+      "in the Pod or the ServiceAccount. Outside of a Pod, pass --kubeconfig FILE to the CLI, or use " +
+      `{ kubeconfig: FILE } as the configuration's cluster or as the options of connectCluster(). ${TEST_ADVICE}`;
     expect(await getLoginError({ inCluster: true })).to.equal(message);
     await writeServiceAccount();
     await rm(join(folder, "account/token"));
