@@ -70,7 +70,7 @@ describe("a server in node --disable-proto=throw", () => {
       console.log(await (await fetch(url + "/mutate/a.example.com", init)).text());
       process.exit();`;
     const flags = ["--disable-proto=throw", "--no-warnings", "--input-type=module"];
-    const args = [...flags, "--eval", script, await certificateFolder(), String(createReview())];
+    const args = [...flags, "--eval", script, await certificateFolder(), createReview()];
     const output = execFileSync(process.execPath, args, {
       encoding: "utf8",
       env: { NODE_TLS_REJECT_UNAUTHORIZED: "0" },
