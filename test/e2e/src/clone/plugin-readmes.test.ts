@@ -38,7 +38,9 @@ describe("the first steps in a reference plugin's README", () => {
       } finally {
         await dev.stop();
       }
-      writeFiles(machine.repository, { "gatewright.yaml": `${yaml}\n${/deployment: \{\}/.exec(page)?.[0]}` });
+      writeFiles(machine.repository, {
+        "gatewright.yaml": `${yaml}\n${/deployment: \{ name: \S+ \}/.exec(page)?.[0]}`,
+      });
       await machine.sh("npx --no-install gatewright manifests --image registry.example.com/gatewright:1");
     });
   }
