@@ -52,6 +52,22 @@ describe("namespace-tenancy: a namespace that would lose its owners", () => {
     expect(await replace({}, "enforce", { user: await cluster.username() })).to.include({ allowed: false });
   });
 
+  it("allows the omission only in a write to /finalize that completes the namespace's deletion", async () => {
+    const active = { ...(await get()), spec: { finalizers: ["kubernetes"] } };
+    const terminating = { ...active, metadata: { ...active.metadata, deletionTimestamp: "2026-01-01T00:00:00Z" } };
+    const isAllowed = async (before: KubernetesObject, subResource: string, spec = {}, metadata = {}) => {
+      const after = { ...before, metadata: { ...before.metadata, annotations: {}, ...metadata }, spec };
+      const request = updates(before, after, { user: "root", groups: ["system:masters"], subResource });
+      return (await admit(toWebhooks("enforce"), request, { cluster })).allowed;
+    };
+    const held = { finalizers: ["example.com/held"] };
+    expect(await isAllowed(active, "finalize")).to.equal(false);
+    expect(await isAllowed(terminating, "status")).to.equal(false);
+    expect(await isAllowed(terminating, "finalize", held)).to.equal(false);
+    expect(await isAllowed(terminating, "finalize", {}, held)).to.equal(false);
+    expect(await isAllowed(terminating, "finalize", { finalizers: [] })).to.equal(true);
+  });
+
   it("denies it in a closed namespace", async () => {
     await store({ [OWNERS]: "[]" });
     expect((await replace({})).status?.message).to.include("--overwrite");

@@ -44,9 +44,10 @@ export const reads = {
     names: MANAGED_BINDING_NAMES,
     keep(binding: DeepReadonly<Kinds[typeof ROLE_BINDINGS]>) {
       const { metadata, roleRef, subjects = [] } = binding;
-      const { name, finalizers = [], deletionTimestamp } = metadata;
+      const { name, namespace, finalizers = [], deletionTimestamp } = metadata;
       return {
         name,
+        namespace,
         finalizers,
         roleRef,
         subjects,

@@ -115,7 +115,9 @@ async function expectLastApproved(steps: readonly Step[]): Promise<void> {
     await settle();
     expect(getTenants(await get())).to.deep.equal(getTenants(namespace(NAME, toAnnotations(expected))));
     const bindings = (await cluster.list(ROLE_BINDINGS)).items as unknown as RoleBinding[];
-    expect(bindings.flatMap(({ subjects = [] }) => subjects.map(getSubjectName))).to.have.members(expected);
+    expect(bindings.flatMap(({ subjects = [] }) => subjects.map((subject) => getSubjectName(subject)))).to.have.members(
+      expected,
+    );
   } finally {
     await leader.close();
     await standby.close();

@@ -160,6 +160,23 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
         roleBinding("team-a", ["carol", "group:leads", "account:team-a/bot", "group:system:serviceaccounts:team-a"]),
       ),
     },
+    ...[{}, { namespace: "" }].map((fields) => ({
+      name: `a RoleBinding for a service account with ${JSON.stringify(fields)}, which means the binding's namespace`,
+      request: creates({
+        ...roleBinding("team-a", []),
+        subjects: [{ kind: "ServiceAccount", name: "app", ...fields }],
+      }),
+    })),
+    {
+      name: "spelling out a service account's namespace in a RoleBinding for a forbidden ClusterRole",
+      request: updates(
+        {
+          ...roleBinding("team-a", [], { role: "cluster-admin" }),
+          subjects: [{ kind: "ServiceAccount", name: "app" }],
+        },
+        roleBinding("team-a", ["account:team-a/app"], { role: "cluster-admin" }),
+      ),
+    },
     { name: "a RoleBinding with 100 subjects", request: creates(roleBinding("team-a", accounts(100))) },
     {
       name: "the removal of a subject from a RoleBinding that still has more than 100",

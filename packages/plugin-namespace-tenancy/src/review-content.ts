@@ -79,8 +79,10 @@ function findBindingProblems(
   const problems: Problem[] = [];
   const addProblem = (text: string, field: string) =>
     problems.push({ message: `RoleBindings in namespace ${quoteName(namespace)} ${text}`, field });
-  const oldSubjects = (before?.subjects ?? []).map(getSubjectName);
-  const addedSubjects = subjects.map(getSubjectName).filter((name) => !oldSubjects.includes(name));
+  const oldSubjects = (before?.subjects ?? []).map((subject) => getSubjectName(subject, namespace));
+  const addedSubjects = subjects
+    .map((subject) => getSubjectName(subject, namespace))
+    .filter((name) => !oldSubjects.includes(name));
   const tenants = [...owners, ...members];
   const foreignSubjects = addedSubjects.filter(
     (subject) => !tenants.includes(subject) && !isAccountOrGroupOf(subject, namespace),

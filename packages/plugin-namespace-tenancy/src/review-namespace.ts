@@ -67,7 +67,12 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
     }
   }
   const request: AnalyzedWrite = { write, name, annotationProblems, ...changes };
-  if (isAdministrator && dropsOwnersByOmission(write) && !(await isReserved(name, context))) {
+  if (
+    isAdministrator &&
+    dropsOwnersByOmission(write) &&
+    !completesDeletion(write) &&
+    !(await isReserved(name, context))
+  ) {
     // Don't restore the annotations instead, because a removal through GitOps would then seem to have worked.
     context.deny(
       `namespace ${quoteName(name)} would lose its owners, because the update omits their annotation. ` +
@@ -92,6 +97,13 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
 function dropsOwnersByOmission({ object, oldObject }: Write): boolean {
   if (object === null || oldObject === null || object.metadata?.annotations?.[OWNERS] !== undefined) return false;
   return getOwnership(oldObject).state !== "unowned" && getOwnership(object).state === "unowned";
+}
+
+/** Returns whether a write to `/finalize` leaves a terminating namespace without finalizers, which deletes it. */
+function completesDeletion({ subResource, object, oldObject }: Write): boolean {
+  if (subResource !== "finalize" || !oldObject?.metadata?.deletionTimestamp) return false;
+  const spec = object?.["spec"] as { readonly finalizers?: readonly string[] } | undefined;
+  return !spec?.finalizers?.length && !object?.metadata?.finalizers?.length;
 }
 
 /** Warns that removing an owner or a member, or making an owner a member, revokes only our RoleBindings. */

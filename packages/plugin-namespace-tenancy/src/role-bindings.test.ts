@@ -94,7 +94,7 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     return Object.fromEntries(
       (items as unknown as RoleBinding[]).map(({ metadata, roleRef, subjects = [] }) => [
         metadata.name,
-        `${roleRef.name}: ${subjects.map(getSubjectName).join()}`,
+        `${roleRef.name}: ${subjects.map((subject) => getSubjectName(subject)).join()}`,
       ]),
     );
   }

@@ -114,7 +114,7 @@ async function applyBinding(
     });
   } catch (error) {
     // Users could keep their access by making the RoleBinding too large to change. Delete it, so that it's recreated.
-    const revokesAccess = existing?.subjects.some((subject) => !names.includes(getSubjectName(subject)));
+    const revokesAccess = existing?.subjects.some((subject) => !names.includes(getSubjectName(subject, name)));
     if (revokesAccess && !namespace.isTerminating && OVERSIZED_STATUSES.includes((error as ClusterError).status)) {
       await cluster.delete(ROLE_BINDINGS, BINDING_NAMES[tenantType], { namespace: name });
     }
@@ -139,7 +139,8 @@ function mayNeedTenants({ remainingFinalizers }: Namespace, finalizerCount: numb
 }
 
 function hasSubjects(binding: KeptBinding | undefined, names: readonly string[]): boolean {
-  return JSON.stringify((binding?.subjects ?? []).map(getSubjectName)) === JSON.stringify(names);
+  const subjectNames = binding?.subjects.map((subject) => getSubjectName(subject, binding.namespace)) ?? [];
+  return JSON.stringify(subjectNames) === JSON.stringify(names);
 }
 
 /**
@@ -175,10 +176,15 @@ function toSubject(name: string): Subject {
     : { apiGroup: API_GROUP, kind: "User", name };
 }
 
-/** Returns the name of a RoleBinding's subject as in the annotations of a Namespace, such as `group:developers`. */
-export function getSubjectName({ kind, name, namespace }: Subject): string {
+/**
+ * Returns the name of a RoleBinding's subject as in the annotations of a Namespace, such as `group:developers`.
+ *
+ * @param bindingNamespace - RBAC uses it for a ServiceAccount without a namespace (`appliesToUser` in
+ *   pkg/registry/rbac/validation/rule.go). A ClusterRoleBinding has none, and can't have such a subject
+ */
+export function getSubjectName({ kind, name, namespace }: Subject, bindingNamespace = ""): string {
   if (kind === "Group") return `group:${name}`;
-  if (kind === "ServiceAccount") return `system:serviceaccount:${namespace}:${name}`;
+  if (kind === "ServiceAccount") return `system:serviceaccount:${namespace || bindingNamespace}:${name}`;
   // Add a prefix, so that a user named `group:x` isn't mistaken for that group.
   return name.startsWith("group:") ? `user:${name}` : name;
 }

@@ -76,6 +76,35 @@ describe("namespace-tenancy", () => {
     expect((await tenancy.request("alice", configMaps(name))).status).to.equal(403);
   });
 
+  it("lets an administrator finalize a stuck namespace with a body that has only its name", async () => {
+    const name = "stuck";
+    const path = `${NAMESPACES}/${name}`;
+    await tenancy.createNamespace("alice", { name });
+    await create(configMaps(name), { metadata: { name: "held", finalizers: ["example.com/held"] } });
+    const finalize = (finalizers: string[]) =>
+      tenancy.plane.request(`${path}/finalize`, { method: "PUT", body: { metadata: { name }, spec: { finalizers } } });
+    expect((await finalize([])).text).to.include("would lose its owners");
+    await tenancy.plane.request(path, { method: "DELETE" });
+    expect((await finalize(["kubernetes"])).text).to.include("would lose its owners");
+    const { status, text } = await finalize([]);
+    expect(status, text).to.equal(200);
+    await untilStatus(path, 404);
+  });
+
+  it("lets an administrator's server-side apply drop its last annotation if it keeps annotations: {}", async () => {
+    const name = "applied";
+    await tenancy.createNamespace("alice", { name });
+    const apply = (annotations?: object) =>
+      tenancy.plane.kubectl(["apply", "--server-side", "-f", "-", "--output=json"], {
+        input: JSON.stringify({ apiVersion: "v1", kind: "Namespace", metadata: { name, annotations } }),
+      });
+    await apply({ "example.com/note": "a" });
+    expect((await apply()).stderr).to.include("would lose its owners");
+    expect((await apply({})).stdout)
+      .to.include(OWNERS)
+      .and.not.include("example.com/note");
+  });
+
   it("lets the garbage collector delete objects whose owner was deleted", async () => {
     await tenancy.createNamespace("alice", { name: "garbage" });
     const path = configMaps("garbage");
