@@ -15,6 +15,11 @@ const defaults = { runAsNonRoot: true, runAsUser: 1234 };
 const imageUser = { runAsNonRoot: true };
 const uid7 = { runAsNonRoot: false, runAsUser: 7 };
 const userNamespace = { hostUsers: false } as PodSecurity;
+/** A database whose init container changes the owner of its volume. */
+const withRootInit = withSpec(
+  { initContainers: [{ name: "chown", securityContext: root }] },
+  pod({ fsGroup: 1000 } as SecurityContext, [{ runAsUser: 1000 }]),
+);
 
 /** Returns a case in which the plugin changes only the pod's settings, to `after`. */
 const sets = (
@@ -33,6 +38,9 @@ const denies = (
 ) => ({ name, request: creates(pod(own, containers)), field: `spec.${field}`, message });
 
 PluginTester.run("run-as-nonroot", plugin, {
+  acceptedBypasses: {
+    "override securityContext.runAsNonRoot": "In a container with a nonzero uid, runAsNonRoot: true is no conflict.",
+  },
   patches: [
     {
       ...sets("a Pod without a securityContext", undefined, defaults),
@@ -76,6 +84,8 @@ PluginTester.run("run-as-nonroot", plugin, {
         withSpec({ initContainers: [{ name: "i", securityContext: asksForRoot }] }, pod({}, [imageUser])),
       ),
     },
+    { name: "an init container with only uid 0, if the others have chosen a user", request: creates(withRootInit) },
+    { name: "a Pod whose only container has uid 0", request: creates(pod({}, [root])) },
     { name: "a Pod with runAsNonRoot: false", request: creates(pod({ runAsNonRoot: false })) },
     {
       name: "a Pod with runAsNonRoot: true, whose containers keep their image's user",
@@ -102,11 +112,17 @@ PluginTester.run("run-as-nonroot", plugin, {
       CONFLICT,
     ),
     denies(
-      "a Pod whose only container has uid 0, but not runAsNonRoot: false",
-      [{}, root],
+      "a container with only uid 0, beside one that needs the defaults",
+      [{}, root, {}],
       "containers[0].securityContext.runAsUser",
       INHERITED,
     ),
+    {
+      name: "a root init container in a Pod that sets runAsNonRoot: true",
+      request: creates(withSpec({ securityContext: imageUser }, withRootInit)),
+      field: "spec.initContainers[0].securityContext.runAsUser",
+      message: INHERITED,
+    },
     {
       name: "a Pod with uid 0 in containers and init containers, with all fields in one response",
       request: creates(
@@ -210,6 +226,12 @@ PluginTester.run("run-as-nonroot: strict", plugin, {
       name: "uid 0 in a Pod with hostUsers: false",
       request: creates(withSpec(userNamespace, pod(asksForRoot))),
       field: "spec.securityContext.runAsUser",
+      message: ROOT,
+    },
+    {
+      name: "an init container with only uid 0, although the others have chosen a user",
+      request: creates(withRootInit),
+      field: "spec.initContainers[0].securityContext.runAsUser",
       message: ROOT,
     },
     denies("uid 0 in a container", [imageUser, root], "containers[0].securityContext.runAsUser", ROOT),

@@ -70,11 +70,9 @@ export function mergeSecurityContext(podContext: SecurityContext, ownContext: Se
   };
 }
 
-/** Returns whether a container's own settings neither prevent root nor explicitly ask for it. */
+/** Returns whether a container neither prevents root nor chooses its uid. As for a Pod, uid 0 asks for root. */
 export function needsDefaults({ runAsNonRoot, runAsUser }: SecurityContext): boolean {
-  const preventsRoot = runAsNonRoot === true || (runAsUser ?? 0) > 0;
-  const asksForRoot = runAsNonRoot === false && runAsUser === 0;
-  return !preventsRoot && !asksForRoot;
+  return runAsNonRoot !== true && typeof runAsUser !== "number";
 }
 
 /** Formats the requested privileges that usually only root can use, such as `NET_ADMIN, SYS_TIME`, or returns "". */

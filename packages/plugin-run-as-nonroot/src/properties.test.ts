@@ -169,6 +169,7 @@ describe("run-as-nonroot, for any Pod", () => {
     const examples = [
       [{ containers: [nonRoot, { name: "plain" }] }, undefined, "containers", {}],
       [{ containers: [{ name: "plain" }] }, nonRoot.securityContext, "containers", {}],
+      [{ containers: [{ name: "plain" }] }, { runAsUser: 0 }, "initContainers", {}],
       [{ containers: [nonRoot] }, asksForRoot, "initContainers", {}],
       [{ containers: [{ name: "root", securityContext: asksForRoot }] }, nonRoot.securityContext, "containers", {}],
     ];
