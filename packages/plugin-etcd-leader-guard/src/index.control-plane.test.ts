@@ -64,11 +64,10 @@ describe("etcd-leader-guard with three members", () => {
     const { status } = await createGuard(etcd, pods, { members }).deletes(leader.name);
     expect(status?.message)
       .to.include("is possibly the leader; 2 of 3 voters are healthy.")
-      .and.include("lists the leader as ectd-0")
-      .and.include(`--endpoints ${leader.endpoint} `);
+      .and.include("as ectd-0, but no Pod has that name");
     const transferring = createGuard(etcd, pods, { members, leader: "transfer" });
-    expect(await transferring.deletes(leader.name)).to.include({ allowed: true });
-    expect(await etcd.leader()).not.to.equal(leader);
+    expect(await transferring.deletes(leader.name)).to.include({ allowed: false });
+    expect(await etcd.leader()).to.equal(leader);
   });
 
   it("allows the deletion of only one Pod if all Pods are deleted at the same time", async () => {

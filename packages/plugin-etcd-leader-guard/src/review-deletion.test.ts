@@ -100,12 +100,19 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     );
   });
 
-  it("treats an unlisted member as a follower only if the leader is listed under the name of a Pod", async () => {
-    const pods = getNames(3).map((name) => memberPod(name));
-    const misspell = (typo: string) => getNames(3).map((id) => healthy(id === typo ? "ectd" : id, { id }));
-    expect((await review("etcd-0", misspell("etcd-0"), { pods })).summary).to.include("is possibly the leader");
-    expect((await review("etcd-1", misspell("etcd-1"), { pods })).summary).to.include("is a follower");
-  });
+  for (const [wrongKey, keys, unlisted] of [
+    ["ectd-0", ["ectd-0", "etcd-1", "etcd-2"], "etcd-0"],
+    ["ectd-1", ["etcd-0", "ectd-1", "etcd-2"], "etcd-1"],
+    ["etcd-3", ["etcd-1", "etcd-2", "etcd-3"], "etcd-0"],
+  ] as const) {
+    it(`treats an unlisted Pod as possibly the leader while ${wrongKey} responds without a Pod`, async () => {
+      const pods = getNames(3).map((name) => memberPod(name));
+      const members = keys.map((key, index) => healthy(key, { id: `etcd-${index}` }));
+      expect(await getDenial(unlisted, members, { pods }))
+        .to.include("is possibly the leader")
+        .and.include(`as ${wrongKey}, but no Pod has that name`);
+    });
+  }
 
   it("suspects the network or the options only if no member responds although Pods are ready", async () => {
     const silent = getNames(3).map((pod) => ({ pod, problem: "is not responding" }));

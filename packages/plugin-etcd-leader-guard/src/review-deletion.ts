@@ -129,20 +129,25 @@ function checkQuorum({ pod, pods, members }: Deletion): Quorum | { readonly deni
   const healthy = responsive.filter((member) => !problems.has(member.pod));
   const remaining = healthy.filter(({ id }) => id !== target?.id);
   const leader = responsive.find(({ id }) => id === leaderId);
-  const listedLeader = members.find(({ id }) => id === leaderId)?.pod;
-  // If the leader's key in `members` has a typo, its real Pod is one of the unlisted ones.
-  const mayBeMisspelled =
-    target === undefined && listedLeader !== undefined && problems.get(listedLeader) === POD_PROBLEMS.missing;
+  const isLeaderListed = members.some(({ id }) => id === leaderId);
+  // A member that responds without a Pod has the wrong key in `members`. The other keys may be shifted too, so an
+  // unlisted Pod can be any of the members.
+  const misnamed = members.find(
+    (member) => member.id !== undefined && problems.get(member.pod) === POD_PROBLEMS.missing,
+  );
+  const isUnidentified = target === undefined && misnamed !== undefined;
   // The leader may be reachable by its peers but not by this server, so treat an unreachable target as leader.
-  const mayBeLeader = mayBeMisspelled || (target?.id === undefined && listedLeader === undefined);
+  const mayBeLeader = isUnidentified || (target?.id === undefined && !isLeaderListed);
   const isLeader = target?.id === leaderId || mayBeLeader;
   const leaderRole = mayBeLeader ? "possibly the leader" : "the leader";
   const role = isLeader ? leaderRole : "a follower";
-  const hint = mayBeMisspelled
-    ? ` The "members" option lists the leader as ${listedLeader}, but no Pod has that name.`
-    : "";
-  const summary = `is ${role}; ${healthy.length} of ${voters.length} voters are healthy.${hint}`;
+  const summary = `is ${role}; ${healthy.length} of ${voters.length} voters are healthy.`;
   const deny = (reason: string) => ({ denial: `${summary} ${reason}` });
+  // Neither transfer the leadership nor advise it, because the successor could be this Pod.
+  if (isUnidentified) {
+    const hint = `The "members" option lists a responding member as ${misnamed.pod}, but no Pod has that name.`;
+    return deny(`${hint} Correct the option's keys. ${formatOverrideHint(pod)}`);
+  }
 
   const quorum = Math.floor(voters.length / 2) + 1;
   const [successor] = remaining;
