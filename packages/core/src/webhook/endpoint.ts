@@ -28,8 +28,8 @@ export interface WebhookEndpoint extends Readonly<RegistrationOptions> {
   readonly rules: readonly Rule[];
   /** Requests that the registration must not exclude. @default none */
   readonly mustReceive?: MustReceive;
-  /** Users whose requests can skip the webhook, unless they match `except`. @default none */
-  readonly exempt?: { readonly usernames: readonly string[]; readonly except: readonly Rule[] };
+  /** Disjoint groups of users whose requests can skip the webhook, unless they match `except`. @default none */
+  readonly exempt?: readonly { readonly usernames: readonly string[]; readonly except: readonly Rule[] }[];
   /** `None` only if all plugins declare `None`. */
   readonly sideEffects: "None" | "NoneOnDryRun";
   readonly failurePolicy: "Fail" | "Ignore";
@@ -84,7 +84,7 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
     path: configuredPath ?? getDefaultPath({ name, phase }),
     rules: [...hooks.flatMap((hook) => hook.rules), ...templateRules],
     ...(hasMustReceive && { mustReceive }),
-    ...(exempt.usernames.length > 0 && { exempt }),
+    ...(exempt.length > 0 && { exempt }),
     sideEffects: hooks.every((hook) => hook.sideEffects === "None") ? "None" : "NoneOnDryRun",
     failurePolicy,
     ...(notEnforced.length > 0 && { notEnforced }),
@@ -96,11 +96,14 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
   };
 }
 
-/** Intersects the hooks' `exemptUsernames`. Hooks that exempt nobody contribute their rules to `except` instead. */
+/** Groups the exempt users by the hooks that exempt them. A group's `except` has the rules of all other hooks. */
 function joinExemptions(exemptions: LoadedHook["exemptions"]): NonNullable<WebhookEndpoint["exempt"]> {
-  const [first = [], ...others] = exemptions.map(({ usernames }) => usernames).filter(({ length }) => length > 0);
-  return {
-    usernames: first.filter((name) => others.every((names) => names.includes(name))),
-    except: exemptions.flatMap(({ rules, usernames }) => (usernames.length === 0 ? rules : [])),
-  };
+  const users = new Set(exemptions.flatMap(({ usernames }) => usernames));
+  const groups = Map.groupBy(users, (user) => exemptions.map(({ usernames }) => usernames.includes(user)).join());
+  return [...groups.values()].map((group) => ({
+    usernames: group,
+    except: exemptions.flatMap(({ rules, usernames }) =>
+      group.every((user) => usernames.includes(user)) ? [] : rules,
+    ),
+  }));
 }

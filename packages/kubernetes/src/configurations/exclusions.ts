@@ -41,6 +41,11 @@ const LEASES: GroupResource = {
   scope: "Namespaced",
 };
 
+const EVENTS: readonly GroupResource[] = [
+  { group: "", resource: "events" },
+  { group: "events.k8s.io", resource: "events" },
+];
+
 // While no replica responds, the API server, its nodes and administrators need these resources to repair the cluster.
 const EXCLUSIONS: readonly Exclusion[] = [
   {
@@ -210,18 +215,14 @@ function excludeApiServer({ rules }: WebhookEndpoint): MatchCondition[] {
   return [{ name: "gatewright-not-apiserver", expression: 'request.userInfo.username != "system:apiserver"' }];
 }
 
-/** Returns the match condition that excludes the requests of exempt users, unless another hook needs the resource. */
-function excludeExemptUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
-  if (exempt === undefined) return [];
-  // Ignore API groups, because the API server also converts requests between groups, for example for Events.
-  // Also ignore subresources: `pods/eviction` counts as `pods`.
-  const requiredResources = new Set(
-    exempt.except.flatMap(({ resources }) => resources.map((resource) => resource.replace(/\/.*/, ""))),
-  );
-  if (requiredResources.has("*")) return [];
-  const notExempt = `!(${celFieldIn("userInfo.username", exempt.usernames)})`;
-  const expression =
-    requiredResources.size === 0 ? notExempt : `${celFieldIn("resource.resource", requiredResources)} || ${notExempt}`;
+/** Returns the match condition that excludes the requests of exempt users, unless another hook needs the request. */
+function excludeExemptUsers(exempt: WebhookEndpoint["exempt"] = []): MatchCondition[] {
+  if (exempt.length === 0) return [];
+  const expression = exempt
+    .map(({ usernames, except }) =>
+      celAny([`!(${celFieldIn("userInfo.username", usernames)})`, ...except.map(celMatchesRule)]),
+    )
+    .join(" && ");
   return [{ name: "gatewright-not-exempt-users", expression }];
 }
 
@@ -286,6 +287,40 @@ function celResourceIn(resources: readonly GroupResource[]): string {
       return `${inGroup} && request.resource.resource == ${toCelString(resource)}`;
     })
     .join(" || ");
+}
+
+/** Returns a CEL expression that is true if a rule matches the request, in any version that it can be converted to. */
+function celMatchesRule(rule: Rule): string {
+  const { apiGroups, resources, operations, scope } = rule;
+  const conditions = [celAny(resources.map(celMatchesResource))];
+  if (!apiGroups.includes("*")) {
+    // A match condition sees the request before its conversion, which can change the group of an Event.
+    const converted = filterMatched([rule], EVENTS).length > 0 ? [celResourceIn(EVENTS)] : [];
+    conditions.push(celAny([celFieldIn("resource.group", apiGroups), ...converted]));
+  }
+  if (!operations.includes("*")) conditions.push(celFieldIn("operation", operations));
+  const isNamespaced = `has(request.namespace) && !(${celResourceIn([NAMESPACES])})`;
+  if (scope === "Namespaced") conditions.push(isNamespaced);
+  if (scope === "Cluster") conditions.push(`!(${isNamespaced})`);
+  return conditions.join(" && ");
+}
+
+/** Returns a CEL expression that is true if an entry of a rule's `resources`, such as `pods/*`, matches the request. */
+function celMatchesResource(pattern: string): string {
+  const [resource = "", subresource] = pattern.split("/");
+  const conditions = resource === "*" ? [] : [`request.resource.resource == ${toCelString(resource)}`];
+  if (subresource === undefined) {
+    conditions.push("!has(request.subResource)");
+  } else if (subresource !== "*") {
+    conditions.push(`has(request.subResource) && request.subResource == ${toCelString(subresource)}`);
+  }
+  return conditions.join(" && ") || "true";
+}
+
+/** Joins CEL expressions with `||`, so that the result can be an operand of `&&`. */
+function celAny(expressions: readonly string[]): string {
+  const joined = [...new Set(expressions)].join(" || ");
+  return expressions.length > 1 ? `(${joined})` : joined;
 }
 
 /** Returns a text as a string literal for CEL, the language of match conditions. */
