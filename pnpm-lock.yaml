@@ -639,6 +639,9 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:^
         version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/policies':
+        specifier: workspace:^
+        version: link:../../extras/policies
       '@gatewright/server':
         specifier: workspace:^
         version: link:../../packages/server

@@ -14,5 +14,7 @@ describe("getRequiredLimits(config)", () => {
     expect(required(quota, { default: { cpu: 1 } })).to.deep.equal(["requests.memory"]);
     expect(required(quota, { defaultRequest: { cpu: 1, memory: 1 } })).to.deep.equal(["limits.cpu"]);
     expect(required(quota, { max: { cpu: 1, memory: 1 } })).to.deep.equal([]);
+    expect(required(quota, { default: { memory: 1 }, max: { cpu: 1 } })).to.deep.equal([]);
+    expect(required(quota, { min: { cpu: 1, memory: 1 } })).to.deep.equal(["limits.cpu"]);
   });
 });

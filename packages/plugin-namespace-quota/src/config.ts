@@ -215,12 +215,11 @@ export function getRequiredLimits({ rules }: Config): string[] {
     return Object.keys(quota).filter((limit) => {
       const [, prefix, resource = ""] = COMPUTE_LIMIT.exec(limit) ?? [];
       if (resource === "") return false;
-      // Kubernetes defaults a container's limit to `max`, and its request to the limit.
-      const hasDefault = defaults.some(
-        ({ default: limits, defaultRequest, max }) =>
-          (limits ?? max)?.[resource] !== undefined ||
-          (prefix !== "limits." && defaultRequest?.[resource] !== undefined),
-      );
+      // For each resource, Kubernetes defaults a container's limit to `max`, and its request to the limit or `min`.
+      const hasDefault = defaults.some(({ default: limits, defaultRequest, max, min }) => {
+        const sources = prefix === "limits." ? [limits, max] : [defaultRequest, limits, max, min];
+        return sources.some((values) => values?.[resource] !== undefined);
+      });
       return !hasDefault;
     });
   });

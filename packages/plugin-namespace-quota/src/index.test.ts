@@ -1,5 +1,5 @@
 import { mock } from "node:test";
-import type { KubernetesObject } from "@gatewright/core";
+import { createWebhooks, type KubernetesObject, type LabelSelector } from "@gatewright/core";
 import {
   admit,
   createFakeCluster,
@@ -12,6 +12,7 @@ import {
 } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
+import { createRecordingLogger } from "../../core/test/log-recorder.ts";
 import plugin from "./index.ts";
 
 const object = (kind: string, name: string, namespace: string, rest = {}): KubernetesObject => ({
@@ -265,6 +266,92 @@ describe("namespace-quota: reconciler", () => {
     await reconcile(plugin({ rules: [{ quota: limits }] }), { cluster });
     expect(await cluster.get("v1/resourcequotas", "gatewright-quota", { namespace: "old" })).to.deep.include({
       spec: { hard: { "count/serviceaccounts": "1", resourcequotas: "1", secrets: "0" } },
+    });
+  });
+});
+
+describe("namespace-quota: the webhook's namespaceSelector", () => {
+  const key = "kubernetes.io/metadata.name";
+  const rules = [{ quota: { configmaps: 1 }, limitRange: { limits: [{ type: "Container", max: { cpu: "1" } }] } }];
+  const toWebhooks = (namespaceSelector: LabelSelector) => ({
+    "quota.example.com": { namespaceSelector, allowExclusions: true, plugins: [plugin({ rules })] },
+  });
+
+  for (const selector of [
+    { matchLabels: { [key]: "old" } },
+    { matchExpressions: [{ key, operator: "NotIn", values: ["cni", "new"] }] },
+  ] as const) {
+    it(`removes its objects from the namespaces outside ${JSON.stringify(selector)}`, async () => {
+      const cni = namespace("cni", { creationTimestamp: "2026-01-01T00:00:00Z" });
+      const cluster = createFakeCluster({ objects: [old, cni] });
+      await reconcile(plugin({ rules }), { cluster });
+      const pipeline = await createPipeline({ webhooks: toWebhooks(selector), cluster, reconcile: false });
+      await pipeline.reconcile().finally(() => pipeline.close());
+      for (const resource of ["v1/resourcequotas", "v1/limitranges"]) {
+        const { items } = await cluster.list(resource);
+        expect(items.map(({ metadata }) => metadata?.namespace)).to.deep.equal(["old"]);
+      }
+    });
+  }
+
+  it("doesn't delay writes in an unselected namespace if an older registration still sends them", async () => {
+    const cluster = createFakeCluster();
+    const selector = { matchLabels: { [key]: "pilot" } };
+    const webhooks = await createWebhooks({ webhooks: toWebhooks(selector), cluster, log: "silent" });
+    const countDenials = async (name: string) => {
+      await cluster.create("v1/namespaces", namespace(name), { fieldManager: "test" });
+      return (await webhooks.review("/validate/quota.example.com", creates(configMap(name)))).denials.length;
+    };
+    try {
+      expect([await countDenials("pilot"), await countDenials("other")]).to.deep.equal([1, 0]);
+    } finally {
+      await webhooks.close();
+    }
+  });
+
+  for (const selector of [
+    { matchLabels: { [key]: "old", skip: "no" } },
+    { matchExpressions: [{ key: "skip", operator: "DoesNotExist" }] },
+  ] as const) {
+    it(`rejects ${JSON.stringify(selector)} at startup, even with allowExclusions`, async () => {
+      const started = createPipeline({ webhooks: toWebhooks(selector), cluster: createFakeCluster() });
+      expect(await started.then((pipeline) => pipeline.close(), String)).to.match(
+        /uses the label "skip".*select namespaces by kubernetes\.io\/metadata\.name, or .* its own webhook/,
+      );
+    });
+  }
+});
+
+describe("namespace-quota: limits that Kubernetes doesn't count", () => {
+  const limit = "count/widget.example.com";
+  const hard = { pods: "5", secrets: "5", [limit]: "5" };
+  const toQuota = (within: string, pods: string) =>
+    object("ResourceQuota", "gatewright-quota", within, { spec: { hard }, status: { hard, used: { pods } } });
+  const webhooks = { "quota.example.com": { plugins: [plugin({ rules: [{ quota: hard }] })] } };
+
+  it("logs once that a custom resource's CRD may be missing or misspelled", async () => {
+    const other = namespace("other", { creationTimestamp: "2026-01-01T00:00:00Z" });
+    const cluster = createFakeCluster({ objects: [old, other, toQuota("old", "1"), toQuota("other", "1")] });
+    const log = createRecordingLogger();
+    const pipeline = await createPipeline({ webhooks, cluster, log, reconcile: false });
+    await pipeline.reconcile().finally(() => pipeline.close());
+    const lines = log.lines.filter(({ message }) => message.includes("missing or misspelled"));
+    expect(lines).to.have.length(1);
+    expect(JSON.stringify(lines)).to.include(limit);
+  });
+
+  it("retries instead of overwriting usage that the API server has just recorded", async () => {
+    const cluster = createFakeCluster({ objects: [old, toQuota("old", "1")] });
+    const racing: typeof cluster = {
+      ...cluster,
+      async apply(...args) {
+        await cluster.update("v1/resourcequotas/status", toQuota("old", "2"), { fieldManager: "kube-apiserver" });
+        return cluster.apply(...args);
+      },
+    };
+    await reconcile(plugin({ rules: [{ quota: hard }] }), { cluster: racing });
+    expect(await cluster.get("v1/resourcequotas", "gatewright-quota", { namespace: "old" })).to.deep.include({
+      status: { hard, used: { pods: "2", secrets: "0", [limit]: "0" } },
     });
   });
 });

@@ -1,5 +1,6 @@
 import { type ClusterError, type DeepReadonly, definePlugin, type UserInfo } from "@gatewright/core";
 import { CONFIG, type Config, checkConfig, getRequiredLimits } from "./config.ts";
+import { createNamespaceFilter } from "./namespace-selector.ts";
 import { reads } from "./reads.ts";
 import { reconcileNamespace, type State } from "./reconcile.ts";
 import { describeProtectedChange, mustWaitForCount } from "./review.ts";
@@ -26,18 +27,23 @@ export default definePlugin({
     "v1/resourcequotas/status": ["create", "patch"],
     "v1/limitranges": ["create", "update", "delete"],
   },
-  setup({ config, log }): State {
+  setup({ config, log, webhook, namespaceSelectors }): State {
+    const isSelected = createNamespaceFilter(webhook, namespaceSelectors[webhook]);
     const limits = getRequiredLimits(config);
     if (limits.length > 0) {
       log.warn({ limits }, "Pods without these limits will be rejected: set defaults in limitRange");
     }
     // Round down to whole seconds, because the time is compared with `creationTimestamp`s.
     const startedAt = Math.floor(Date.now() / 1_000) * 1_000;
-    return { startedAt, settleTimer: new SettleTimer(), storedSpecs: new Map() };
+    return { startedAt, isSelected, settleTimer: new SettleTimer(), storedSpecs: new Map(), reportedLimits: new Set() };
   },
   validate: {
     on: getReviewedOperations,
+    // The API server records usage in every quota's status, so an outage would block whatever any quota counts.
+    exemptUsernames: ["system:apiserver"],
     async handle(request, { config, state, cluster, deny }) {
+      // The registered webhook can select more namespaces than this replica, for example during a rollout.
+      if (!state.isSelected(request.namespace ?? "")) return;
       let protectedChange: string | undefined;
       let mustWait = false;
       try {

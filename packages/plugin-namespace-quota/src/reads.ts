@@ -30,6 +30,7 @@ export const reads = (config: Config) => ({
       isManaged: isManaged(quota),
       hasOwner: Boolean(quota.metadata.ownerReferences?.length),
       createdAt: getCreationTime(quota),
+      resourceVersion: quota.metadata.resourceVersion ?? "",
       spec: quota.spec,
       status: quota.status,
     }),

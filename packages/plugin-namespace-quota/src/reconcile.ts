@@ -2,7 +2,14 @@ import { setTimeout } from "node:timers/promises";
 import { type ClusterError, parseQuantity, type ReconcileContext, type ReconcileResult } from "@gatewright/core";
 import type { Config, Rule } from "./config.ts";
 import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
-import { getSpec, hasUncountedBuiltIn, type Kept, type Namespace, type QuotaCluster } from "./reads.ts";
+import {
+  getSpec,
+  hasUncountedBuiltIn,
+  type Kept,
+  type Namespace,
+  type QuotaCluster,
+  type ResourceQuota,
+} from "./reads.ts";
 import type { SettleTimer } from "./settle-timer.ts";
 
 const LABELS = { "app.kubernetes.io/managed-by": "gatewright" };
@@ -15,12 +22,19 @@ const REPAIR_WINDOW_MS = 60_000;
 const MAX_UNCOUNTED_QUOTAS = 10;
 const THROTTLE_MS = 500;
 
+/** A limit whose API group has a dot, as that of every custom resource does. */
+const CUSTOM_RESOURCE_LIMIT = /^count\/[^.]+\.[^.]+\./;
+
 export interface State {
   /** In milliseconds since the epoch, rounded down to whole seconds like a `creationTimestamp`. */
   readonly startedAt: number;
+  /** Returns whether the webhook's `namespaceSelector` selects a namespace. */
+  readonly isSelected: (namespace: string) => boolean;
   readonly settleTimer: SettleTimer;
   /** Maps the JSON of a desired spec to the form that the API server stores, for example with `1k` for `1000`. */
   readonly storedSpecs: Map<string, string>;
+  /** The limits for which this process has logged that their CRD may be missing. */
+  readonly reportedLimits: Set<string>;
 }
 
 type Context = ReconcileContext<Config, State, Kept>;
@@ -38,7 +52,7 @@ export async function reconcileNamespace(
 
   // The server's namespace gets no quota, so that its own Pods are never blocked.
   const isServerNamespace = (await cluster.username()).startsWith(`system:serviceaccount:${namespace.name}:`);
-  const rule = isServerNamespace ? undefined : namespace.rule;
+  const rule = isServerNamespace || !state.isSelected(namespace.name) ? undefined : namespace.rule;
   const quotaSpec = toQuotaSpec(rule?.quota ?? {});
   await syncObject("v1/resourcequotas", quotaSpec, namespace, context);
   await syncObject("v1/limitranges", rule?.limitRange, namespace, context);
@@ -97,23 +111,47 @@ async function throttleBackfill(cluster: QuotaCluster, signal: AbortSignal): Pro
 /** Works around two Kubernetes bugs that leave a quota's usage wrong for up to five minutes. */
 async function repairCount(
   { name: namespace, createdAt }: Namespace,
-  { cluster, state }: Context,
+  context: Context,
 ): Promise<ReconcileResult | undefined> {
+  const { cluster, state } = context;
   const [quota] = await cluster.list("v1/resourcequotas", { namespace });
-  const { hard = {}, used = {} } = quota?.status ?? {};
-  // Set missing usage to 0, or the API server rejects custom resources whose CRD was installed after the quota.
-  const uncountedLimits = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
-  if (uncountedLimits.length > 0) {
-    await cluster.apply("v1/resourcequotas/status", {
-      apiVersion: "v1",
-      kind: "ResourceQuota",
-      metadata: { name: MANAGED_NAME, namespace },
-      status: { used: Object.fromEntries(uncountedLimits.map((limit) => [limit, "0"])) },
-    });
+  if (quota === undefined) return undefined;
+  try {
+    await fillMissingUsage(namespace, quota, context);
+  } catch (error) {
+    if ((error as ClusterError).status === 409) return { requeueAfterSeconds: 1 };
+    throw error;
   }
   // The controller misses objects that are created while it counts. Delete the quota, so that a new one is recounted.
-  if (quota === undefined || !hasUncountedBuiltIn(quota) || Date.now() - createdAt > REPAIR_WINDOW_MS) return undefined;
+  if (!hasUncountedBuiltIn(quota) || Date.now() - createdAt > REPAIR_WINDOW_MS) return undefined;
   if (state.settleTimer.getRemainingMs(quota.createdAt) > 0) return { requeueAfterSeconds: 1 };
   await cluster.delete("v1/resourcequotas", MANAGED_NAME, { namespace });
   return undefined;
+}
+
+/** Sets missing usage to 0, or the API server rejects custom resources whose CRD was installed after the quota. */
+async function fillMissingUsage(
+  namespace: string,
+  { status, resourceVersion }: ResourceQuota,
+  { cluster, state, log }: Context,
+): Promise<void> {
+  const { hard = {}, used = {} } = status ?? {};
+  const uncountedLimits = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
+  if (uncountedLimits.length === 0) return;
+  // Send all of `used`, because an apply removes the keys that only an earlier apply has set. The `resourceVersion`
+  // keeps it from overwriting newer usage.
+  await cluster.apply("v1/resourcequotas/status", {
+    apiVersion: "v1",
+    kind: "ResourceQuota",
+    metadata: { name: MANAGED_NAME, namespace, resourceVersion },
+    status: { used: { ...used, ...Object.fromEntries(uncountedLimits.map((limit) => [limit, "0"])) } },
+  });
+  for (const limit of uncountedLimits) {
+    if (!CUSTOM_RESOURCE_LIMIT.test(limit) || state.reportedLimits.has(limit)) continue;
+    state.reportedLimits.add(limit);
+    log.warn(
+      { limit },
+      "Kubernetes does not count a limit, so its CRD may be missing or misspelled: use count/<plural>.<group>",
+    );
+  }
 }

@@ -198,6 +198,46 @@ describe("namespace-quota in a namespace that exceeds its new quota", () => {
   });
 });
 
+describe("namespace-quota with limits for missing CRDs", () => {
+  const bed = useQuotaBed();
+
+  it("records a second limit without removing the first, and then stops writing", async () => {
+    const widgets = { "count/widgets.missing.example.com": 1 };
+    const namespace = await bed.createNamespace();
+    const first = await bed.serve({ rules: [{ match: { names: [namespace] }, quota: widgets }] });
+    await bed.untilQuota(namespace);
+    await first.stop();
+    const both = { ...widgets, "count/gadgets.missing.example.com": 1 };
+    await bed.serve({ rules: [{ match: { names: [namespace] }, quota: both }] });
+    const { metadata } = await bed.untilQuota(namespace, ({ status }) => Object.keys(status.used).length === 2);
+    // Longer than the reconciler's delay before a retry.
+    await delay(1_500);
+    expect((await bed.untilQuota(namespace)).metadata.resourceVersion).to.equal(metadata.resourceVersion);
+  });
+});
+
+describe("namespace-quota beside a namespace's own ResourceQuota", () => {
+  const bed = useQuotaBed();
+
+  it("doesn't block what only that quota counts while no replica runs", async () => {
+    const namespace = await bed.createNamespace();
+    const own = { metadata: { name: "own" }, spec: { hard: { pods: "5" } } };
+    await bed.call(getPath(namespace, "resourcequotas"), { body: own });
+    const pod = { metadata: { generateName: "a-" }, spec: { containers: [{ name: "a", image: "nginx" }] } };
+    const createPod = async () => (await bed.call(getPath(namespace, "pods"), { body: pod })).status;
+    await waitUntil(async () => isCounted((await bed.call(getPath(namespace, "resourcequotas/own"))).body));
+    await waitUntil(async () => (await createPod()) === 201, { what: "the default ServiceAccount" });
+    const server = await bed.serve({ rules: [{ quota: { configmaps: 5 } }] });
+    await server.stop({ unregister: false });
+    try {
+      expect((await bed.call(getPath(namespace, "resourcequotas/own"), { method: "DELETE" })).status).to.equal(500);
+      expect(await createPod()).to.equal(201);
+    } finally {
+      await server.stop();
+    }
+  });
+});
+
 const quotaPath = `resourcequotas/${MANAGED_NAME}`;
 const largePlanLabel = { metadata: { labels: { plan: "large" } } };
 const higherLimit = { hard: { configmaps: "99" } };
