@@ -13,7 +13,7 @@ export {
 export { createRequest, type RequestContent } from "../k8s/create-request.ts";
 export { KUBERNETES_VERSION } from "../k8s/discovered-resources.ts";
 export { isDryRun } from "../k8s/dry-run.ts";
-export { type LabelRequirement, matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
+export { type LabelRequirement, listRequirements, matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
 export {
   createPod,
   findNewPodTemplate,

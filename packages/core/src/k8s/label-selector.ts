@@ -59,7 +59,7 @@ export function matchesLabelSelector(
   return matchesLabels([...toEqualities(matchLabels), ...matchExpressions], labels);
 }
 
-/** Returns the `matchLabels` and `matchExpressions` of a selector as one list. */
+/** Returns the `matchLabels` and `matchExpressions` of a selector as one list. @internal */
 export function listRequirements({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): LabelRequirement[] {
   return [...toEqualities(matchLabels), ...matchExpressions];
 }

@@ -1,6 +1,7 @@
 /** Looks inside the configurations and source files of plugins for things that won't work in a cluster. */
 import { basename } from "node:path";
 import { createIssue, type LocatedIssue } from "@gatewright/core/config";
+import { listRequirements, NAME_LABEL } from "@gatewright/core/k8s";
 import type { ConfigFile } from "@gatewright/server";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { toPluginEntry } from "../plugin-entry.ts";
@@ -57,6 +58,27 @@ function checkFilePaths(json: string, mounted: readonly string[]): string[] {
     const reason = describeUnmountedFile(path, mounted);
     return reason === undefined ? [] : `${key}: ${reason}`;
   });
+}
+
+/** Finds settings that seem to limit a plugin, but that its reconciler doesn't follow. */
+export function checkReconcilerScopes({ options }: InspectedConfigFile): LocatedIssue[] {
+  return Object.entries(options.webhooks).flatMap(([name, webhook]) =>
+    webhook.plugins.map(toPluginEntry).flatMap(({ plugin, exceptions }, index) => {
+      const { reconcile } = plugin.definition;
+      if (reconcile === undefined || reconcile.alwaysApply) return [];
+      const settings: string[] = [];
+      if (exceptions?.length || webhook.exceptions?.length) settings.push("exceptions");
+      if (listRequirements(webhook.objectSelector).length > 0) settings.push("objectSelector");
+      if (listRequirements(webhook.namespaceSelector).some(({ key }) => key !== NAME_LABEL)) {
+        settings.push("the labels in namespaceSelector");
+      }
+      if (settings.length === 0) return [];
+      const message =
+        `${settings.join(" and ")} can limit what ${plugin.name} reviews, but not what it reconciles: ` +
+        "see docs/reference/reconcile.md#selectors-and-exceptions";
+      return createIssue(`/webhooks/${name}/plugins/${index}`, message);
+    }),
+  );
 }
 
 /**

@@ -19,7 +19,7 @@ import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkDependencies } from "./check-dependencies.ts";
 import { checkInstallation, isSiblingFile } from "./check-installation.ts";
-import { checkPluginConfigs, checkPluginFiles, listModules } from "./check-plugins.ts";
+import { checkPluginConfigs, checkPluginFiles, checkReconcilerScopes, listModules } from "./check-plugins.ts";
 import { DASHBOARD_LABELS, DEFAULT_SERVICE_PORT, type Installation, type Labelled } from "./installation.ts";
 import { getConfigMapName } from "./objects/config-map.ts";
 import { createEgressRules, listProxies } from "./objects/network-policy.ts";
@@ -98,9 +98,13 @@ export async function planInstallation(
   return {
     installation,
     heading: `${formatHeading(basename(configPath), installation)}\n\n${overview}`,
-    warnings: [...warnings, ...checkDependencies(inspected), ...checkPluginConfigs(inspected), ...outageWarnings].map(
-      formatWarning,
-    ),
+    warnings: [
+      ...warnings,
+      ...checkDependencies(inspected),
+      ...checkPluginConfigs(inspected),
+      ...checkReconcilerScopes(inspected),
+      ...outageWarnings,
+    ].map(formatWarning),
   };
 }
 
