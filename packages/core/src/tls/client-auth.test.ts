@@ -1,3 +1,4 @@
+import { Agent } from "node:https";
 import { connect as connectPlain } from "node:net";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
@@ -60,6 +61,26 @@ describe("isClientAuthorized(socket, clients)", () => {
       }
     });
   });
+
+  for (const maxVersion of ["TLSv1.2", "TLSv1.3"] as const) {
+    it(`gives each client the same response when it resumes its ${maxVersion} session`, async () => {
+      const foreignClient = await foreignCa.issue({ usage: "clientAuth" });
+      for (const names of [undefined, ["kube-apiserver"]]) {
+        await withServer(names, async (server) => {
+          for (const [client, expected] of [
+            [{}, 403],
+            [foreignClient, 403],
+            [validClient, 200],
+          ] as const) {
+            const agent = new Agent({ ...client, ca, maxVersion });
+            for (const resumed of [false, true, true]) {
+              expect(await get(server, { agent, path: "/validate/x" })).to.include({ status: expected, resumed });
+            }
+          }
+        });
+      }
+    });
+  }
 
   it("trusts an intermediate CA without its root, but not the root's other CAs", async () => {
     const root = createCa("Root CA");

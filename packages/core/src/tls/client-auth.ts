@@ -38,11 +38,13 @@ type CertificateAndKey = Pick<Certificate, "cert" | "key">;
 export function isClientAuthorized(socket: Socket, clientCertificates: ClientCertificateOptions | undefined): boolean {
   if (clientCertificates === undefined) return true;
   if (!(socket instanceof TLSSocket) || !socket.authorized) return false;
-  if (clientCertificates.names === undefined) return true;
   // After the client has closed the connection, Node returns an empty object or null, which its type does not show.
   const peer = socket.getPeerCertificate() as Partial<PeerCertificate> | null;
-  const commonNames = [peer?.subject?.CN ?? []].flat();
-  const peerNames = [...commonNames, ...parseSubjectAltNames(peer?.subjectaltname)];
+  // Some Node.js versions also set `authorized` when a client without a certificate resumes its TLS 1.3 session.
+  if (peer?.raw === undefined) return false;
+  if (clientCertificates.names === undefined) return true;
+  const commonNames = [peer.subject?.CN ?? []].flat();
+  const peerNames = [...commonNames, ...parseSubjectAltNames(peer.subjectaltname)];
   return peerNames.some((name) => clientCertificates.names?.includes(name));
 }
 
