@@ -15,7 +15,7 @@ export function findVerificationError(source: CertificateSource): string | undef
 export function addCertificateMetrics(registry: Registry, source: CertificateSource): void {
   new Gauge({
     name: "gatewright_certificate_expiry_timestamp_seconds",
-    help: "Expiry of the serving certificate (leaf) and of its CA in caBundle (ca), in Unix time",
+    help: "Expiry of the serving certificate (leaf) and of the first of its CAs to expire (ca), in Unix time",
     labelNames: ["certificate"],
     registers: [registry],
     collect() {
@@ -27,14 +27,20 @@ export function addCertificateMetrics(registry: Registry, source: CertificateSou
   });
 }
 
-/** Returns the earliest expiry among the CAs in the bundle that verify the current certificate. */
+/** Returns the earliest expiry among the bundle's CAs that verify the certificate, and the intermediates it needs. */
 function findCaExpiry(source: CertificateSource): Date | undefined {
   const { cert } = source.current();
-  const { certificates } = readCertificates(source.caBundle?.() ?? "");
-  // Ignore the dates in the check, so that an expired CA is still reported.
-  return certificates
-    .filter((ca) => !findTrustError(cert, { caBundle: ca.toString(), at: null }))
-    .map(({ validToDate }) => validToDate)
-    .sort((a, b) => Number(a) - Number(b))
-    .at(0);
+  const caBundle = source.caBundle?.() ?? "";
+  // Ignore the dates in the checks, so that an expired CA is still reported.
+  const cas = readCertificates(caBundle).certificates.filter(
+    (ca) => !findTrustError(cert, { caBundle: ca.toString(), at: null }),
+  );
+  if (cas.length === 0) return undefined;
+  const [leaf, ...intermediates] = readCertificates(cert).certificates;
+  // An intermediate's expiry matters only if the certificates that outlast it don't form a chain.
+  const needed = intermediates.filter(({ validToDate }) => {
+    const outlasting = intermediates.filter((other) => other.validToDate > validToDate);
+    return findTrustError([leaf, ...outlasting].join(""), { caBundle, at: null }) !== undefined;
+  });
+  return new Date(Math.min(...[...cas, ...needed].map(({ validToDate }) => validToDate.getTime())));
 }
