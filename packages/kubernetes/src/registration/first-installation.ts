@@ -26,7 +26,7 @@ export const PENDING_ANNOTATION = "gatewright.dev/pending";
 /** How the log, `gatewright register` and `gatewright status` report a failed first installation. @internal */
 export const NOT_ENFORCED_YET = "nothing is enforced yet, because the API server cannot call the server";
 
-type Connection = Pick<ClusterConnection, "get" | "create" | "apply" | "delete">;
+type Connection = Pick<ClusterConnection, "get" | "create" | "apply" | "update" | "delete">;
 
 /** `skipped` means that the probe couldn't run, so it says nothing about the server. @internal */
 export type FirstInstallationResult =

@@ -6,6 +6,7 @@ import {
   belongsToInstallation,
   CONFIGURATION_KINDS,
   CONFIGURATIONS,
+  type ConfiguredWebhook,
   INSTALLATION_ANNOTATION,
   isSameVersion,
   type LiveConfiguration,
@@ -14,6 +15,9 @@ import {
   type WebhookConfiguration,
 } from "../configurations/webhook-configurations.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
+
+const FIELD_MANAGER = "gatewright";
+const MAX_REMOVAL_ATTEMPTS = 5;
 
 /** The registered mutating and validating configuration. @internal */
 export type LiveConfigurations = Readonly<Record<Phase, LiveConfiguration | undefined>>;
@@ -74,7 +78,7 @@ export function isOutdated(desired: readonly WebhookConfiguration[], live: LiveC
  * @internal
  */
 export async function writeConfigurations(
-  connection: Pick<ClusterConnection, "apply" | "delete">,
+  connection: Pick<ClusterConnection, "get" | "apply" | "update" | "delete">,
   desired: readonly WebhookConfiguration[],
   live: LiveConfigurations,
 ): Promise<boolean> {
@@ -87,10 +91,14 @@ export async function writeConfigurations(
     if (wanted !== undefined) {
       // Don't keep another version's exclusions, which the operator may have removed from the configuration file.
       const merged = keepExclusions(wanted, isSameVersion(existing, wanted) ? existing : undefined);
-      const writeOptions = { fieldManager: "gatewright" };
-      const applied = await connection.apply(CONFIGURATIONS[phase], merged, writeOptions);
+      // Remove the co-owned webhooks last, so that a renamed one is never missing. An update can't add the new ones,
+      // because later applies couldn't remove their fields.
+      const coOwned = findCoOwnedLeftovers(existing, wanted);
+      const configuration = { ...merged, webhooks: [...merged.webhooks, ...coOwned] };
+      const applied = await connection.apply(CONFIGURATIONS[phase], configuration, { fieldManager: FIELD_MANAGER });
+      if (coOwned.length > 0) await removeWebhooks(connection, CONFIGURATIONS[phase], name, coOwned);
       // An apply that changes nothing keeps the resourceVersion.
-      isChanged ||= applied.metadata?.resourceVersion !== resourceVersion;
+      isChanged ||= coOwned.length > 0 || applied.metadata?.resourceVersion !== resourceVersion;
       // An API server that doesn't support `matchConditions` drops them silently.
       isApiServerTooOld ||= hasMatchConditions(merged) && !hasMatchConditions(applied);
     } else if (existing !== undefined) {
@@ -105,6 +113,53 @@ export async function writeConfigurations(
     throw new GatewrightError("GW_CLUSTER", message);
   }
   return isChanged;
+}
+
+/** An entry of a webhook configuration's `managedFields`. The key `.` marks the ownership of a webhook itself. */
+interface ManagedFields {
+  readonly manager?: string;
+  readonly operation?: string;
+  readonly fieldsV1?: { readonly "f:webhooks"?: Readonly<Record<string, { readonly "."?: object }>> };
+}
+
+/**
+ * Returns the webhooks that we applied and no longer want, but that another field manager also owns, as cert-manager's
+ * cainjector does. An apply without them would keep only that manager's fields, which the API server rejects.
+ */
+function findCoOwnedLeftovers(
+  live: LiveConfiguration | undefined,
+  desired: WebhookConfiguration,
+): Partial<ConfiguredWebhook>[] {
+  const managers = (live?.metadata?.managedFields ?? []) as readonly ManagedFields[];
+  return (live?.webhooks ?? []).filter(({ name }) => {
+    if (desired.webhooks.some((webhook) => webhook.name === name)) return false;
+    const key = `k:${JSON.stringify({ name })}`;
+    const owners = managers.filter(({ fieldsV1 }) => fieldsV1?.["f:webhooks"]?.[key]?.["."] !== undefined);
+    return (
+      owners.length > 1 && owners.some(({ manager, operation }) => manager === FIELD_MANAGER && operation === "Apply")
+    );
+  });
+}
+
+/** Removes webhooks with an update. Retries conflicts, because the cainjector reacts to each of our writes. */
+async function removeWebhooks(
+  connection: Pick<ClusterConnection, "get" | "update">,
+  resource: string,
+  name: string,
+  unwanted: readonly Partial<ConfiguredWebhook>[],
+): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    const live: LiveConfiguration | undefined = await connection.get(resource, name);
+    if (live === undefined) return;
+    const webhooks = live.webhooks?.filter((webhook) => !unwanted.some((other) => other.name === webhook.name));
+    const changed = { ...live, webhooks };
+    try {
+      await connection.update(resource, changed, { fieldManager: FIELD_MANAGER });
+      return;
+    } catch (error) {
+      if ((error as { status?: number }).status !== 409 || attempt === MAX_REMOVAL_ATTEMPTS) throw error;
+    }
+  }
 }
 
 function hasMatchConditions({ webhooks = [] }: LiveConfiguration): boolean {
