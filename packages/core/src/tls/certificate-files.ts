@@ -42,7 +42,8 @@ export interface CertificateFilesOptions {
 
 /**
  * Reads a TLS certificate from files, and reads it again when the files change. If the new files are not valid, the old
- * certificate stays in use. A certificate that API servers reject does not replace one that they trust.
+ * certificate stays in use. That includes a certificate that has expired, or that `files.ca` doesn't verify, unless the
+ * old one fails these checks too. A reload checks neither the host that API servers call, nor name constraints.
  *
  * @throws GatewrightError `GW_CERTIFICATE` if the files cannot be used at startup. The message names the file.
  */

@@ -48,6 +48,21 @@ export function getTrustError(
 }
 
 /**
+ * Returns an error message if registered webhooks call this server's Service, and its certificate lacks that name. A URL
+ * isn't checked, because it can lead to a proxy with another certificate.
+ */
+export function findServiceNameError(
+  registered: readonly LiveConfiguration[],
+  { clientConfig }: RegistrationSettings,
+  certificate: CertificateSource,
+): string | undefined {
+  const isCalled = registered.some(({ webhooks }) => webhooks?.some((webhook) => callsServer(webhook, clientConfig)));
+  if (!isCalled || clientConfig.service === undefined) return undefined;
+  const error = findTrustError(certificate.current().cert, { host: getCalledHost(clientConfig), at: null });
+  return error?.rule === "name" ? error.message : undefined;
+}
+
+/**
  * Returns the PEM to register: `ownBundle`, and the registered CAs of other replicas. During a rollout, replicas can
  * have different CAs, and API servers must trust all of them. The other CAs are dropped once the rollout is complete
  * and no replica has added one for `overlapMs`. Expired ones are always dropped.

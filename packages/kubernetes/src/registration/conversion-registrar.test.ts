@@ -52,6 +52,15 @@ describe("startRegistration(options, context): conversions", () => {
     expect((await getClientConfig(connection))?.service).to.deep.equal(service);
   });
 
+  it("keeps a replica unready if only a conversion calls the Service, and its certificate lacks that name", async () => {
+    const connection = await withCrd(createInstalledCluster({ replicas: 3, updatedReplicas: 1 }));
+    await servers.start(connection, { conversions });
+    await untilCas(connection, servers.certificate().ca);
+    const certificate = await issueCertificate(`${HOST}.cluster.local`);
+    const { registration } = await servers.start(connection, { conversions, certificate });
+    expect(registration.unready?.().join()).to.include(`but not for ${HOST}`);
+  });
+
   it("registers while a first installation waits until the API server can call the server", async () => {
     const connection = await withCrd(createInstalledCluster());
     const server = await servers.start(connection, { conversions, isReachable: false, loadMs: 0 });

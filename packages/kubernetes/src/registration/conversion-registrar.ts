@@ -78,6 +78,11 @@ export class ConversionRegistrar {
     return this.caches.flatMap((cache) => cache.list()).every((crd) => this.#isTrustedBy(crd as LiveCrd));
   }
 
+  /** Returns the conversion webhook of each CustomResourceDefinition, in the form of a webhook configuration. */
+  getRegistered(): LiveConfiguration[] {
+    return this.caches.flatMap((cache) => cache.list()).map((crd) => toConfiguration(crd as LiveCrd));
+  }
+
   /** Updates the CustomResourceDefinitions until shutdown. */
   async run(isLeader: () => boolean): Promise<void> {
     const { conversions, certificate, registry, timings } = this.#task;

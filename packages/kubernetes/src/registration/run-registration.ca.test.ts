@@ -72,3 +72,41 @@ describe("startRegistration(options, context): replicas with different CAs", () 
     expect(await laptop.registration.trusted?.()).to.equal(false);
   });
 });
+
+describe("startRegistration(options, context): a certificate without the Service's name", () => {
+  const servers = useServers();
+  const issueMisnamed = () => issueCertificate(`${HOST}.cluster.local`);
+
+  it("keeps a new replica unready until it has the name, but never makes a trusted one unready", async () => {
+    const connection = createInstalledCluster();
+    await untilCurrent(await servers.start(connection));
+    const { cert: misnamed } = await issueMisnamed();
+    const certificate = { ...servers.certificate(), cert: misnamed };
+    const { registration, lines } = await servers.start(connection, { certificate });
+    expect(registration.unready?.().join()).to.include(`but not for ${HOST}: add this name`);
+    expect(lines.join()).to.include(`but not for ${HOST}`);
+    for (const cert of [servers.certificate().cert, misnamed]) {
+      certificate.cert = cert;
+      expect(registration.unready?.()).to.deep.equal([]);
+    }
+  });
+
+  it("doesn't matter while no webhook calls the Service", async () => {
+    const { registration } = await servers.start(createInstalledCluster(), { certificate: await issueMisnamed() });
+    expect(registration.unready?.()).to.deep.equal([]);
+  });
+
+  it("doesn't matter behind a URL", async () => {
+    const [connection, url] = [createInstalledCluster(), `https://${HOST}`];
+    await untilCurrent(await servers.start(connection, { url }));
+    const { registration } = await servers.start(connection, { url, certificate: await issueMisnamed() });
+    expect(registration.unready?.()).to.deep.equal([]);
+  });
+
+  it("isn't assumed if only the CA is unknown", async () => {
+    const connection = createInstalledCluster();
+    await untilCurrent(await servers.start(connection));
+    const certificate = { ...servers.certificate(), ca: undefined as never };
+    expect((await servers.start(connection, { certificate })).registration.unready?.()).to.deep.equal([]);
+  });
+});

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Cache, type HeldLease, runWithLease, startCache } from "@gatewright/core/cluster";
 import type { Registration, RegistrationContext } from "@gatewright/core/config";
+import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { Gauge } from "@prometheus-io/client";
 import { checkCustomResources } from "../configurations/check-custom-resources.ts";
 import { checkExclusions } from "../configurations/check-exclusions.ts";
@@ -14,7 +15,7 @@ import {
 } from "../configurations/webhook-configurations.ts";
 import { getLeaseName } from "../names.ts";
 import { createSyncLoop, sleep } from "../wait.ts";
-import { addOwnCa, callsServer, findUntrustingWebhooks } from "./ca-bundle.ts";
+import { addOwnCa, callsServer, findServiceNameError, findUntrustingWebhooks } from "./ca-bundle.ts";
 import { ConversionRegistrar } from "./conversion-registrar.ts";
 import { getDeployment, isRollingOut, waitForOtherReplica } from "./deployment.ts";
 import { createReachabilityEndpoint, watchReachability } from "./reachability.ts";
@@ -68,6 +69,7 @@ class ReplicaRegistration implements Registration {
   /** The Service and the ServiceAccount, whose deletion unregisters the webhooks. */
   readonly #dependencyCaches: Cache[] = [];
   readonly #registeredPaths = new Map<string, string | undefined>();
+  readonly #nameErrorFilter = createRepeatFilter();
   readonly #unwatchCertificate: () => void;
   readonly #logResult: (result: RegistrationResult) => void;
   /** Resolves when the current attempt has ended. */
@@ -244,7 +246,17 @@ class ReplicaRegistration implements Registration {
     if (!this.#conversions.caches.every((cache) => cache.isSynced())) {
       return ["the CustomResourceDefinitions of the conversions have not been read yet"];
     }
-    this.#wasTrusted ||= this.#isTrustedEverywhere();
+    if (this.#wasTrusted) return [];
+    const registered = [...this.#getRegistered(), ...this.#conversions.getRegistered()];
+    const nameError = findServiceNameError(registered, this.#task.settings, this.#task.certificate);
+    if (nameError !== undefined) {
+      // Log it too, because the kubelet's event for a failed probe doesn't include the response.
+      if (this.#nameErrorFilter.shouldLog(nameError)) {
+        this.#task.log.error({ reason: nameError }, "not ready, because API servers would reject the certificate");
+      }
+      return [nameError];
+    }
+    this.#wasTrusted = this.#isTrustedEverywhere();
     return this.#wasTrusted ? [] : ["the registered webhooks do not trust this server's CA yet"];
   }
 
