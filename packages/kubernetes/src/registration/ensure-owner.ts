@@ -10,8 +10,8 @@ const BINDINGS = `${RBAC_GROUP}/v1/clusterrolebindings`;
 const ARGO_CD_TRACKING_ID = "argocd.argoproj.io/tracking-id";
 
 type Connection = Pick<ClusterConnection, "get" | "apply">;
-/** The name and the namespace of the server's Deployment. @internal */
-export type InstallationNames = Pick<RegistrationSettings, "deployment" | "namespace">;
+/** The names of a server's registration and Deployment, and its address. @internal */
+export type InstallationNames = Pick<RegistrationSettings, "name" | "deployment" | "namespace" | "clientConfig">;
 
 /**
  * Returns the owner of the webhook configurations: the installation's ClusterRole, or its Namespace if there is no
@@ -33,6 +33,9 @@ export async function ensureRegistrationOwner(
 ): Promise<OwnerReference> {
   const name = names.deployment;
   const namespaceReference = await getNamespaceReference(connection, names);
+  // A server outside the cluster has only the default Deployment name, so that ClusterRole is another installation's.
+  const isStandalone = deployment === undefined && names.clientConfig.url !== undefined && names.name !== name;
+  if (isStandalone) return namespaceReference;
   const role = await connection.get(CLUSTER_ROLES, name);
   const binding = await connection.get(BINDINGS, name);
   // Detect an uninstall explicitly, because the rollout roles can still grant the server its permissions.

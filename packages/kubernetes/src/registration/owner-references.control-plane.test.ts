@@ -9,7 +9,8 @@ import { ensureRegistrationOwner } from "./ensure-owner.ts";
 import { createRoleUpdater, RULES_ANNOTATION } from "./rollout-roles.ts";
 
 const ACCOUNT = "system:serviceaccount:default:hook";
-const names = { deployment: "hook", namespace: "default" };
+const service = { name: "hook", namespace: "default" };
+const names = { name: "hook", deployment: "hook", namespace: "default", clientConfig: { service } };
 const annotations = { [RULES_ANNOTATION]: "1" };
 const deployment = {
   apiVersion: "apps/v1",
@@ -142,6 +143,23 @@ describe("an installation that Argo CD tracks by annotation", () => {
       for (const resource of [ROLES, WEBHOOKS]) {
         await waitUntil(async () => (await connection.get(resource, "hook")) === undefined, { what: resource });
       }
+    }
+  });
+
+  it("is left alone by a server that has its own name and URL, and no Deployment", async () => {
+    const laptop = { ...names, name: "laptop", namespace: "kube-public", clientConfig: { url: "https://127.0.0.1:1" } };
+    for (const objectAnnotations of [tracked, annotations]) {
+      await install("default", objectAnnotations);
+      const owner = await ensureRegistrationOwner(connection, laptop, undefined);
+      expect(owner).to.include({ kind: "Namespace", name: "kube-public" });
+    }
+    for (const [settings, ownDeployment] of [
+      [laptop, deployment],
+      [{ ...laptop, name: "hook" }, undefined],
+      [{ ...laptop, clientConfig: { service } }, undefined],
+    ] as const) {
+      const result = await ensureRegistrationOwner(connection, settings, ownDeployment).catch(String);
+      expect(result).to.include("belongs to another Gatewright installation");
     }
   });
 
