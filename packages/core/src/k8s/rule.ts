@@ -106,7 +106,7 @@ export function matchesAnyRule(rules: readonly Rule[], request: AdmissionRequest
   return rules.some((rule) => matchesRule(rule, attributes));
 }
 
-/** Converts a plugin's `on` to rules. Resources of the same API group with the same operations are in one rule. */
+/** Converts a plugin's `on` to rules. Named resources with the same API version and operations share a rule. */
 export function toRules(on: Readonly<Record<string, Rule["operations"]>>, scope?: Rule["scope"]): Rule[] {
   const rules = Object.entries(on).flatMap(([key, operations]): Rule[] => {
     const parts = parseResourcePattern(key);
@@ -116,8 +116,11 @@ export function toRules(on: Readonly<Record<string, Rule["operations"]>>, scope?
     const rule = { apiGroups: [group], apiVersions: [version], resources: [name], operations };
     return [scope === undefined ? rule : { ...rule, scope }];
   });
-  // Merge the rules that differ only in their resources.
-  const mergeable = Map.groupBy(rules, (rule) => JSON.stringify({ ...rule, resources: undefined }));
+  // Merge the rules that differ only in their resources. Each wildcard keeps its own rule, because the API server
+  // rejects a rule whose resources overlap, such as `pods/*` and `pods/exec`.
+  const mergeable = Map.groupBy(rules, (rule) =>
+    JSON.stringify({ ...rule, resources: rule.resources.filter((name) => name.includes("*")) }),
+  );
   return [...mergeable.values()].map((similarRules) => ({
     ...(similarRules[0] as Rule),
     resources: similarRules.flatMap(({ resources }) => resources),

@@ -257,7 +257,7 @@ function matchesPodDeletions({ apiGroups, resources, operations, scope = "*" }: 
   if (scope === "Cluster") return false;
   return (
     ["", "*"].some((group) => apiGroups.includes(group)) &&
-    ["pods", "*", "*/*"].some((name) => resources.includes(name)) &&
+    ["pods", "pods/*", "*", "*/*"].some((name) => resources.includes(name)) &&
     operations.some((operation) => operation === "DELETE" || operation === "*")
   );
 }
