@@ -75,9 +75,7 @@ export async function openKubeconfig(
     ? JSON.parse(kubeconfig.exportConfig())
     : mergeKubeconfigs(await Promise.all(files.map(readKubeconfig)));
 
-  const name = contextName || content["current-context"];
-  const context = content.contexts?.find((entry) => entry.name === name)?.context;
-  const cluster = content.clusters?.find((entry) => entry.name === context?.cluster)?.cluster;
+  const { name, context, cluster } = selectContext(content, contextName);
   if (!name || !context || !cluster?.server) {
     const names = (content.contexts ?? []).map((entry) => `"${entry.name}"`);
     throw createClusterConfigError(
@@ -108,6 +106,27 @@ export async function openKubeconfig(
   } catch (error) {
     throw createClusterConfigError(`${description}: ${getErrorMessage(error)}`, error);
   }
+}
+
+function selectContext(content: KubeconfigContent, contextName?: string) {
+  const name = contextName || content["current-context"];
+  const context = content.contexts?.find((entry) => entry.name === name)?.context;
+  const cluster = content.clusters?.find((entry) => entry.name === context?.cluster)?.cluster;
+  return { name, context, cluster };
+}
+
+/**
+ * Returns whether kubectl would prefer `~/.kube/config` to a Pod's service account. It ignores a file that selects no
+ * server, but fails if the current context is missing (client-go/tools/clientcmd/merged_client_builder.go).
+ *
+ * @throws GatewrightError `GW_CLUSTER_CONFIG` if the file can't be read
+ */
+export async function prefersHomeKubeconfig(): Promise<boolean> {
+  // Don't call `homedir()`, which throws without HOME if the Pod's uid has no entry in /etc/passwd.
+  const file = join(process.env["HOME"] ?? "", ".kube", "config");
+  if (!existsSync(file)) return false;
+  const { name, context, cluster } = selectContext(await readKubeconfig(file));
+  return Boolean(name) && (context === undefined || Boolean(cluster?.server));
 }
 
 /** Like kubectl, assumes HTTP if a server has no scheme. */

@@ -82,6 +82,20 @@ describe("findLogin(options)", () => {
     expect(await findServer({ inCluster: true })).to.equal("https://10.0.0.1:443");
   });
 
+  it("prefers ~/.kube/config to the service account on the command line, if it selects a server", async () => {
+    const options = { isCommandLine: true };
+    await writeServiceAccount();
+    expect(await findServer(options)).to.equal("https://10.0.0.1:443");
+    for (const content of ["", createKubeconfig("a"), withContext({ cluster: "", namespace: "ci" })]) {
+      await write("home/.kube/config", content);
+      expect(await findServer(options)).to.equal("https://10.0.0.1:443");
+    }
+    await write("home/.kube/config", withContext({}));
+    expect(await findServer(options)).to.equal("https://a:6443");
+    await write("home/.kube/config", { ...createKubeconfig("a"), "current-context": "typo" });
+    expect(await getLoginError(options)).to.include('the context "typo" does not exist');
+  });
+
   it("returns the namespace of the Pod or the context, else default", async () => {
     const plain = await write("a", withContext({}));
     expect((await find({ kubeconfig: plain })).namespace).to.equal("default");

@@ -4,7 +4,7 @@ import { createConnection } from "./connection.ts";
 import { createConnectionPools } from "./connection-pools.ts";
 import { type CredentialProvider, createCredentialProvider, openServiceAccount } from "./credentials.ts";
 import { createHttpClient, requestJson } from "./http-client.ts";
-import { type LoadedKubeconfig, type Login, openKubeconfig } from "./kubeconfig.ts";
+import { type LoadedKubeconfig, type Login, openKubeconfig, prefersHomeKubeconfig } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
 const DEFAULT_TIMEOUT_MS = 5_000;
@@ -29,7 +29,7 @@ export interface ConnectClusterOptions {
   timeoutMs?: number;
   /**
    * Whether a person has started this process as a command. It then waits for a login even without a terminal, and
-   * follows the proxy variables even in a Pod.
+   * follows the proxy variables and `~/.kube/config` even in a Pod.
    * @internal
    */
   isCommandLine?: boolean;
@@ -37,18 +37,20 @@ export interface ConnectClusterOptions {
 
 /**
  * Finds the API server and the user. Searches in the same order as controller-runtime: the options, `KUBECONFIG`, the
- * Pod's service account, `~/.kube/config`.
+ * Pod's service account, `~/.kube/config`. On the command line, the last two are swapped, as in kubectl.
  *
  * @param serviceAccountFolder - overridden only by tests
  * @throws GatewrightError `GW_CLUSTER_CONFIG`
  */
-export function findLogin(
+export async function findLogin(
   { kubeconfig, context, inCluster, isCommandLine }: ConnectClusterOptions,
   serviceAccountFolder?: string,
 ): Promise<Login> {
   const { KUBECONFIG, KUBERNETES_SERVICE_HOST } = process.env;
   const hasKubeconfig = Boolean(kubeconfig ?? context ?? KUBECONFIG);
-  const usesServiceAccount = inCluster ?? (Boolean(KUBERNETES_SERVICE_HOST) && !hasKubeconfig);
+  const isInPod = Boolean(KUBERNETES_SERVICE_HOST);
+  const usesServiceAccount =
+    inCluster ?? (isInPod && !hasKubeconfig && !(isCommandLine && (await prefersHomeKubeconfig())));
   return usesServiceAccount
     ? openServiceAccount(serviceAccountFolder)
     : openKubeconfig(kubeconfig, context, { isCommandLine });
@@ -65,7 +67,7 @@ export async function logIn(
 ): Promise<{ login: Login; credentials: CredentialProvider }> {
   const login = await findLogin(options, serviceAccountFolder);
   // Pin the context, so that `kubectl config use-context` can't switch this process to another cluster.
-  const pinned = login.context === undefined ? options : { ...options, context: login.context };
+  const pinned = login.context === undefined ? { ...options, inCluster: true } : { ...options, context: login.context };
   const reopen = () => findLogin(pinned, serviceAccountFolder);
   return { login, credentials: await createCredentialProvider(login, reopen, options.log ?? silentLogger) };
 }

@@ -385,6 +385,7 @@ const proxies: Row[] = [
     "alice",
     (c) => ({ env: { HTTPS_PROXY: proxyUrl(c), NODE_USE_ENV_PROXY: "1" } }),
   ],
+  ["~/.kube/config in a CI Pod", "alice", () => ({ env: { KUBERNETES_SERVICE_HOST: "127.0.0.1" } })],
   [
     "a proxy in a CI Pod",
     "alice via http",
