@@ -31,11 +31,22 @@ export function convertObject(conversion: Conversion, object: KubernetesObject, 
   const from = resolveVersion(object.apiVersion);
   const to = resolveVersion(`${group}/${version}`);
   if (from === to) return object;
-  // Normalize `metadata`, which can be missing or have null labels and annotations during a server-side apply.
-  const metadata = Object.fromEntries(Object.entries(object.metadata ?? {}).filter(([, value]) => value !== null));
-  const source = { ...object, metadata };
+  const source = { ...object, metadata: normalizeMetadata(object) };
   const inHub = from === hub ? source : runConverter(conversion, from, "toHub", source);
   return to === hub ? inHub : runConverter(conversion, to, "fromHub", inHub);
+}
+
+/** Returns an object's metadata without nulls. During a server-side apply, it's as the user wrote it, or missing. */
+function normalizeMetadata(object: KubernetesObject): KubernetesObject["metadata"] {
+  const fields = Object.entries(object.metadata ?? {}).filter(([, value]) => value !== null);
+  const metadata: KubernetesObject["metadata"] = Object.fromEntries(fields);
+  for (const key of ["labels", "annotations"] as const) {
+    if (metadata[key] === undefined) continue;
+    // The API server stores a null label or annotation as an empty string.
+    const entries = Object.entries<string | null>(metadata[key]);
+    metadata[key] = Object.fromEntries(entries.map(([name, value]) => [name, value === null ? "" : value]));
+  }
+  return metadata;
 }
 
 /** Calls `toHub` or `fromHub` of a version with a frozen input, and names that converter in any error. */

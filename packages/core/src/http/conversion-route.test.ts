@@ -94,6 +94,13 @@ describe("a server with conversions", () => {
     expect(convertedObjects).to.deep.equal([{ apiVersion: `${GROUP}/v2`, kind: "Widget", metadata: {}, spec: {} }]);
   });
 
+  it("treats null labels and annotations in the input as empty strings", async () => {
+    const { convert } = await start();
+    const metadata = { name: "a", labels: { team: null }, annotations: { note: null } };
+    const { convertedObjects } = await convert("v2", [{ ...v1, metadata }]);
+    expect(convertedObjects[0].metadata).to.deep.include({ labels: { team: "" }, annotations: { note: "" } });
+  });
+
   it("removes null fields from metadata before it calls a converter", async () => {
     const { convert } = await start(withConverter((object) => ({ spec: Reflect.get(object, "metadata") })));
     const { convertedObjects } = await convert("v2", [{ ...v1, metadata: { name: "a", annotations: null } }]);

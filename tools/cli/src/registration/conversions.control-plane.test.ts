@@ -118,6 +118,16 @@ describe("a server with a conversion, on a real API server", () => {
     expect(stdout.trim()).to.equal("no");
   });
 
+  it("converts a server-side apply with a null label and annotation", async () => {
+    await until("conversions", canConvert);
+    await kubectl(["create", "-f", "-"], widget("v1alpha1", { count: "7" }, "nulls"));
+    const metadata = { name: "nulls", labels: { team: null }, annotations: { note: null } };
+    await kubectl(["apply", "--server-side", "-f", "-"], { ...widget("v2", { scale: { replicas: 7 } }), metadata });
+    const { body } = await plane.request(`${path("v1")}/nulls`);
+    await plane.request(`${path("v1")}/nulls`, { method: "DELETE" });
+    expect(body.metadata.labels).to.deep.equal({ team: "" });
+  });
+
   it("lets users write one version, and read and list the others, with exact integers", async () => {
     await until("conversions", canConvert);
     const body = JSON.stringify(widget("v2", { scale: { replicas: 0 } })).replace(":0", ":9007199254740993");
