@@ -100,7 +100,7 @@ function toDeclaration(config: Config): Declaration {
   issues.push(...pluginIssues, ...validateSchema(configFileSchema, file, ""));
   if (issues.length === 0) issues.push(...findContradictions(file, conversions));
   if (issues.length > 0) throw new ConfigurationError(issues);
-  return { file, plugins, code };
+  return { file: withoutNestedUndefined(file) as ConfigFile, plugins, code };
 }
 
 /** Replaces each plugin with its name, as in a YAML file. Malformed webhooks are left for the schema to report. */
@@ -141,4 +141,12 @@ function describeNonPlugin(value: unknown): string {
 
 function withoutUndefined(options: object): object {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+}
+
+/** Copies data without its undefined properties, which YAML can't have, and which would override defaults. */
+function withoutNestedUndefined(data: unknown): unknown {
+  if (Array.isArray(data)) return data.map(withoutNestedUndefined);
+  if (!isRecord(data)) return data;
+  const entries = Object.entries(withoutUndefined(data));
+  return Object.fromEntries(entries.map(([key, value]) => [key, withoutNestedUndefined(value)]));
 }

@@ -44,6 +44,18 @@ deployment: ${deployment}`;
     expect(result.out).to.include("the server registers its webhooks").and.include("shop-hook-tls");
   });
 
+  it("uses the defaults for settings that are undefined", async () => {
+    const generate = (settings: string, issuer: string) => {
+      const rest = `deployment: { image: "a.example.com/hook:1", ${settings} },
+        tls: { certManager: { issuerRef: { name: "ca", ${issuer} } } }`;
+      return runModule(toModule(undefined, rest), "manifests");
+    };
+    const expected = await generate("", "");
+    expect(expected.out).to.include("replicas: 2");
+    const settings = "replicas: undefined, env: undefined, volumes: undefined, priorityClassName: undefined";
+    expect(await generate(settings, "kind: undefined")).to.deep.equal(expected);
+  });
+
   it("works with review, doctor, kustomize and loadConfigFile", async () => {
     const spec = { containers: [{ name: "a", image: "nginx" }] };
     const pod = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec });
