@@ -48,7 +48,8 @@ const descriptions: Readonly<Record<string, string>> = {
   "cluster.kubeconfig":
     "Path to a kubeconfig, relative to this file. Default: KUBECONFIG, then the Pod's service account, then " +
     "~/.kube/config.",
-  "cluster.context": "The kubeconfig context to use. Default: the current context.",
+  "cluster.context":
+    "The server's kubeconfig context. Commands such as unregister don't use it to choose a cluster: pass --context. Default: the current context.",
   "cluster.inCluster": "Authenticates only with the Pod's service account.",
   leaderElection:
     "Leader election for plugins that reconcile. Only the server that holds the Lease gatewright-<plugin> " +

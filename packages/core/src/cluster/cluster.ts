@@ -147,7 +147,8 @@ export interface Cluster<Kept = Record<never, never>> {
    */
   apply<Key extends ResourceKey>(resource: Key, object: ObjectToWrite<Key>): Promise<DeepReadonly<ObjectOf<Key>>>;
   /**
-   * Deletes an object. An object with finalizers remains until they are removed.
+   * Deletes an object. An object with finalizers remains until they are removed. Unlike kubectl, this uses the API's
+   * default propagation policy, which orphans the Pods of a Job or a ReplicationController.
    *
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` does not list `delete` for the resource, or the hook's
    *   `sideEffects` is `None`; `GW_DRY_RUN_WRITE` in a dry run

@@ -7,7 +7,7 @@ export interface CallOptions {
   signal?: AbortSignal | undefined;
   /**
    * Timeout for the whole call, including reading the response, in milliseconds. When it expires, the call rejects with
-   * a `ClusterError` whose reason is `Timeout`.
+   * a `ClusterError` whose reason is `Timeout`. In a list, it applies to each page.
    * @default 5000
    */
   timeoutMs?: number | undefined;
