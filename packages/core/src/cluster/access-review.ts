@@ -42,6 +42,13 @@ export type AccessSubject = { readonly serviceAccount: string; readonly namespac
 const SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
 /**
+ * Subresources that exist only in RBAC rules, and can look like typos of served ones. The kubelet checks those of Nodes
+ * (pkg/kubelet/server/auth.go), and OwnerReferencesPermissionEnforcement checks `finalizers`.
+ */
+const RBAC_ONLY_KEY =
+  /^v1\/(?:nodes\/(?:checkpoint|configz|healthz|log|metrics|pods|spec|stats|statusz)|namespaces\/finalizers)$/;
+
+/**
  * Converts the argument of `context.can` to the `spec` of a SubjectAccessReview.
  *
  * @param requester - the subject if the argument has no key `as`
@@ -68,7 +75,8 @@ function toResourceAttributes({ verb, resource, namespace, name, ...otherFields 
       `has no key ${unknownKey}: use verb, resource, namespace, name, path and as. A resource can be "v1/pods/log"`,
     );
   }
-  const corrected = typeof resource === "string" ? correctResourceKey(resource) : undefined;
+  const key = typeof resource === "string" ? resource : undefined;
+  const corrected = key === undefined || RBAC_ONLY_KEY.test(key) ? key : correctResourceKey(key);
   // Accept only an exact key. A correction is just a suggestion for the error message.
   const parts = corrected === resource ? parseResourceKey(corrected ?? "") : undefined;
   if (parts === undefined || !isVerb(verb)) {
