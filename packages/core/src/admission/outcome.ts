@@ -60,7 +60,7 @@ export const ALLOWED: Outcome = Object.freeze({
 });
 
 /** Combines the results of all plugins. Each plugin's enforcement mode decides how its findings affect the request. */
-export function combineResults(results: readonly PluginResult[]): Outcome {
+export function combineResults(results: readonly PluginResult[], isSecret = false): Outcome {
   const denials: PluginDenial[] = [];
   const errors: PluginError[] = [];
   const changes: PluginChange[] = [];
@@ -91,7 +91,7 @@ export function combineResults(results: readonly PluginResult[]): Outcome {
       if (error !== undefined && !errors.includes(error)) errors.push(error);
     } else {
       // Don't report "would change" for an `alwaysApply` hook, whose changes do take effect.
-      const report = reportUnenforced(isApplied(plugin, "mutate") ? { ...result, changes: [] } : result);
+      const report = reportUnenforced(isApplied(plugin, "mutate") ? { ...result, changes: [] } : result, isSecret);
       warnings.push(...report.warnings);
       unenforced.push(...report.unenforced);
     }

@@ -43,6 +43,19 @@ function deploymentWithImage(image: string, labels = {}, replicas = 1): Admissio
 }
 
 describe("the review of Pod templates", () => {
+  it("warns in warn mode if the plugin's own mutator denies or fails", async () => {
+    const getOutcome = (mutate: Handler) =>
+      review([plugin("tags", { mutate, validate() {} })], deployment, { enforcement: "warn" });
+    expect(await getOutcome((_request, { deny }) => deny("needs a tag", { field }))).to.deep.include({
+      kind: "allow",
+      warnings: [`tags (not enforced) would deny: spec.template.${field}: needs a tag`],
+    });
+    expect(await getOutcome(fails)).to.deep.include({
+      kind: "allow",
+      warnings: ['tags did not check the Pod template, because the mutator "tags" failed'],
+    });
+  });
+
   it("denies or warns about a workload that is too complex to review", async () => {
     const tooComplex = { reason: "too many values", onlyRemovesFinalizers: false };
     for (const [podTemplates, kind] of [

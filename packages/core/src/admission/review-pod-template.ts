@@ -88,7 +88,7 @@ async function reviewPod(
     },
   );
   // After a denial or an error of a mutator, skip the validators, because they would get an incomplete Pod.
-  const results = isRejected ? rejectionResults : await validate(validators, mutated, scope);
+  const results = isRejected ? rejectionResults : await validate(validators, mutated, scope, true);
   return { results, affectedBy };
 }
 

@@ -132,7 +132,12 @@ function createReviewer(
     if (!isMirrorPod(request)) return matched;
     // A mirror Pod is already running. Only audit it, because a patch or a denial would just hide it from the API.
     if (phase === "mutate") return [];
-    return matched.map((plugin) => (plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin));
+    // Drop the mutators, which would otherwise run before an unenforced validator.
+    return matched.map((plugin) => ({
+      ...plugin,
+      mutate: undefined,
+      enforcement: plugin.enforcement === "enforce" ? "audit" : plugin.enforcement,
+    }));
   }
 
   function listMismatches(matched: readonly LoadedPlugin[], request: AdmissionRequest): LoadedPlugin[] {
@@ -168,7 +173,10 @@ function createReviewer(
     }
 
     if (tooComplex !== undefined) return handleTooComplex(matched, tooComplex);
-    if (phase === "mutate") return combineResults(await mutate(matched, request, scope, digits));
+    if (phase === "mutate") {
+      const isSecret = request.resource.resource === "secrets";
+      return combineResults(await mutate(matched, request, scope, digits), isSecret);
+    }
     if (reviewTemplate === undefined) return combineResults(await validate(matched, request, scope));
     // Run both in parallel, so that a hanging plugin for the workload doesn't use up the time of those for its Pods.
     const results = await Promise.all([validate(matched, request, scope), reviewTemplate(request, scope)]);

@@ -25,6 +25,16 @@ describe("a plugin with enforcement warn or audit", () => {
     }
   });
 
+  it("warns with only the path of a change to a Secret", async () => {
+    const generates = definePlugin({
+      name: "generates",
+      mutate: { on: { "v1/secrets": ["CREATE"] }, handle: ({ object }) => void (object.data = { key: "c2VjcmV0" }) },
+    });
+    const facts = { resource: { group: "", version: "v1", resource: "secrets" }, object: { metadata: {} } };
+    const { warnings } = await reviewWith("mutate", [{ plugin: generates(), enforcement: "warn" }], facts);
+    expect(warnings).to.deep.equal(["generates (not enforced) would change: add /data"]);
+  });
+
   const wantsLabel: Handler = ({ object }, { deny }) => {
     if (object.metadata.labels["set"] !== "yes") deny("no label");
   };

@@ -23,8 +23,13 @@ export interface UnenforcedResult {
 /**
  * Converts the result of a plugin that is not enforced to entries for the log and the audit log, and to warnings for
  * the user.
+ *
+ * @param isSecret - keeps the new values out of the warnings, which end up in the logs of CI jobs and controllers
  */
-export function reportUnenforced(result: PluginResult): {
+export function reportUnenforced(
+  result: PluginResult,
+  isSecret: boolean,
+): {
   unenforced: UnenforcedResult[];
   warnings: string[];
 } {
@@ -64,7 +69,7 @@ export function reportUnenforced(result: PluginResult): {
     });
   }
   if (changes.length > 0) {
-    const forUser = `would change: ${describePatch(changes, { withValues: true })}`;
+    const forUser = `would change: ${describePatch(changes, { withValues: !isSecret })}`;
     add("change", `would change: ${describePatch(changes)}`, { forUser });
   }
   if (error !== undefined) {

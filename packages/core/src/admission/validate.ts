@@ -11,18 +11,21 @@ import { runHandler } from "./run-handler.ts";
 /**
  * Runs the `validate` hooks of all plugins in parallel. The function waits for all hooks, so that the user sees every
  * denial. An error of one hook does not stop the others.
+ *
+ * @param isTemplate - whether the request is for the simulated Pod of a workload, which has had no mutating phase
  */
 export function validate(
   plugins: readonly LoadedPlugin[],
   received: AdmissionRequest,
   scope: ReviewScope,
+  isTemplate = false,
 ): Promise<readonly PluginResult[]> {
   const request = deepFreeze(received);
   const results: Promise<PluginResult>[] = [];
   for (const plugin of plugins) {
     for (const splitPlugin of splitByAlwaysApply(plugin, "validate", request)) {
       if (isApplied(splitPlugin, "validate")) results.push(runHandler(splitPlugin, "validate", request, scope));
-      else results.push(validateUnenforced(splitPlugin, request, scope));
+      else results.push(validateUnenforced(splitPlugin, request, scope, isTemplate));
     }
   }
   return Promise.all(results);
@@ -36,12 +39,14 @@ async function validateUnenforced(
   plugin: LoadedPlugin,
   request: AdmissionRequest,
   scope: ReviewScope,
+  isTemplate: boolean,
 ): Promise<PluginResult> {
   const dryRunRequest = { ...request, dryRun: true };
   if (plugin.mutate !== undefined && matchesAnyRule(plugin.mutate.rules, request)) {
     const { result, object } = await runMutator(plugin, dryRunRequest, scope);
     // Skip the validator, as enforcement would, and don't repeat what the mutating phase has already reported.
     if (result.error !== undefined || result.denials.length > 0) {
+      if (isTemplate) return { ...result, warnings: [], changes: [], isTemplateUnchecked: true };
       return { ...result, denials: [], warnings: [], changes: [], error: undefined };
     }
     dryRunRequest.object = object;

@@ -102,7 +102,8 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
   it("neither changes nor denies the mirror Pod of a static Pod, because that Pod is already running", async () => {
     const both = plugin("both", {
       mutate: ({ object }) => void (object.metadata.labels["a"] = "b"),
-      validate: (_request, { deny }) => deny("no"),
+      // The audit must see the Pod as it runs, without the mutator's label.
+      validate: ({ object }, { deny }) => deny(object.metadata.labels["a"] === undefined ? "no" : "mutated"),
     });
     const annotations = { "kubernetes.io/config.mirror": "abc" };
     const object = { metadata: { labels: {}, annotations }, spec: {} };
