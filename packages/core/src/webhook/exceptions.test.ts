@@ -46,6 +46,14 @@ describe("a plugin exception", () => {
     ]);
   });
 
+  it("covers the update that orphans a Pod of its workload, but no later one", async () => {
+    const ownerReferences = [{ apiVersion: "apps/v1", kind: "StatefulSet", name: "db", uid: "1", controller: true }];
+    const [owned, orphan] = [{ metadata: { name: "db-0", ownerReferences } }, { metadata: { name: "db-0" } }];
+    const update = { operation: "UPDATE", name: "db-0", object: orphan } as const;
+    expect(await enforcementOf([{ name: "db" }], { ...update, oldObject: owned })).to.equal("audit");
+    expect(await enforcementOf([{ name: "db" }], { ...update, oldObject: orphan })).to.equal("enforce");
+  });
+
   it("discards the plugin's changes", async () => {
     const labels = plugin("labels", {
       mutate: ({ object }) => void (object.metadata.labels["x"] = "1"),

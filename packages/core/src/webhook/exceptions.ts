@@ -2,7 +2,7 @@ import type { ClusterConnection } from "../cluster/connection.ts";
 import { matchesGlob } from "../glob.ts";
 import type { AdmissionObject, AdmissionRequest } from "../k8s/admission-review.ts";
 import { getAttributes } from "../k8s/rule.ts";
-import { findWorkload } from "../k8s/workload.ts";
+import { findWorkload, type Workload } from "../k8s/workload.ts";
 import type { Logger } from "../logger.ts";
 import type { LoadedException, LoadedPlugin } from "./loaded-plugin.ts";
 import type { PluginException } from "./options.ts";
@@ -51,8 +51,8 @@ export async function findCronJob(
   connection: ClusterConnection | undefined,
 ): Promise<string | undefined> {
   const { namespace = "" } = request;
-  const workload = findWorkload(request);
-  if (connection === undefined || workload?.kind !== "Job") return undefined;
+  const workload = listWorkloads(request).find(({ kind }) => kind === "Job");
+  if (connection === undefined || workload === undefined) return undefined;
   const plugin = plugins.find(
     (candidate) =>
       readsJobs(candidate) && candidate.exceptions.some((exception) => matchesGlob(exception.namespace, namespace)),
@@ -118,8 +118,13 @@ function getNames(request: AdmissionRequest): string[] {
   const metadata = (object ?? oldObject)?.metadata;
   // Match on `generateName` in both phases, because the full name isn't known yet in the mutating phase.
   const generateName = operation === "CREATE" ? metadata?.generateName : undefined;
-  const workload = findWorkload(request);
-  const names = [generateName || name || metadata?.name || "", workload?.name ?? ""];
+  const workloads = listWorkloads(request);
+  const names = [generateName || name || metadata?.name || "", ...workloads.map((workload) => workload.name)];
   // Also match the full name of a StatefulSet's Pod, which the controller sets along with `generateName`.
-  return workload?.kind === "StatefulSet" ? [...names, metadata?.name ?? ""] : names;
+  return workloads.some(({ kind }) => kind === "StatefulSet") ? [...names, metadata?.name ?? ""] : names;
+}
+
+/** Returns the workloads of the new and the stored object, because orphaning a Pod removes its owner. */
+function listWorkloads({ object, oldObject }: AdmissionRequest): Workload[] {
+  return [object, oldObject].flatMap((version) => findWorkload({ object: version, oldObject: null }) ?? []);
 }
