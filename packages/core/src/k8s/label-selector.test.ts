@@ -64,5 +64,7 @@ describe("matchesLabelSelector(selector, labels)", () => {
   it("returns true for an empty selector, and false without a selector", () => {
     expect(matchesLabelSelector({}, undefined)).to.equal(true);
     expect(matchesLabelSelector(undefined, { app: "web" })).to.equal(false);
+    expect(matchesLabelSelector(null, { app: "web" })).to.equal(false);
+    expect(matchesLabelSelector({ matchLabels: null, matchExpressions: null } as never, {})).to.equal(true);
   });
 });

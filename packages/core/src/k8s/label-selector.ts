@@ -41,7 +41,7 @@ const MAX_VALUE_LENGTH = 63;
 
 /**
  * Returns whether an object's labels match a label selector, such as the `spec.selector` of a PodDisruptionBudget. As
- * in Kubernetes, an empty selector matches all objects, and a missing selector matches none.
+ * in Kubernetes, an empty selector matches all objects, and a missing or null selector matches none.
  *
  * @param selector - like `LabelSelector`, but `operator` can be any string, as in a selector read from an object
  */
@@ -51,12 +51,13 @@ export function matchesLabelSelector(
         readonly matchLabels?: Readonly<Record<string, string>>;
         readonly matchExpressions?: readonly LabelRequirement[];
       }
+    | null
     | undefined,
   labels: Labels,
 ): boolean {
-  if (selector === undefined) return false;
-  const { matchLabels = {}, matchExpressions = [] } = selector;
-  return matchesLabels([...toEqualities(matchLabels), ...matchExpressions], labels);
+  // A mutator gets objects before their validation, so the selector and its fields can be null.
+  if (selector === undefined || selector === null) return false;
+  return matchesLabels([...toEqualities(selector.matchLabels ?? {}), ...(selector.matchExpressions ?? [])], labels);
 }
 
 /** Returns the `matchLabels` and `matchExpressions` of a selector as one list. @internal */

@@ -378,3 +378,13 @@ describe("admit(webhooks, request) for an Eviction with deleteOptions.dryRun", (
     expect((await admit([removing()], request)).warnings).to.deep.equal(["mutate: true", "validate: false"]);
   });
 });
+
+describe("admit(), called from JavaScript", () => {
+  it("says to put a single plugin in an array", async () => {
+    const plugin = copying("a", "b");
+    for (const target of [plugin, { plugin }, () => plugin]) {
+      const request = creates({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" } });
+      expect(await admit(target as never, request).catch(String)).to.include("put it in an array");
+    }
+  });
+});

@@ -9,6 +9,7 @@ import type {
   PluginEntry,
   WebhookOptions,
 } from "@gatewright/core";
+import { isPlugin } from "@gatewright/core/config";
 import { isCustomGroup, NAME_LABEL } from "@gatewright/core/k8s";
 import { createPipeline, type Pipeline } from "@gatewright/core/review";
 import type { Dispatch, SkippedInterceptor } from "@gatewright/simulator";
@@ -96,6 +97,9 @@ export async function admit(
   request: AdmissionRequest,
   options: AdmitOptions = {},
 ): Promise<AdmissionResult> {
+  if (isSinglePlugin(webhooks)) {
+    throw new TypeError("admit() cannot take a single plugin: put it in an array, as in admit([myPlugin()], request)");
+  }
   if (isPipeline(webhooks)) {
     if (options.cluster !== undefined) {
       throw new TypeError(
@@ -156,6 +160,11 @@ function selectsByLabels({ namespaceSelector = {} }: WebhookOptions): boolean {
   const { matchLabels = {}, matchExpressions = [] } = namespaceSelector;
   const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
   return keys.some((key) => key !== NAME_LABEL);
+}
+
+/** Recognizes a plugin, its factory or its entry, which only a JavaScript caller can pass. */
+function isSinglePlugin(target: object): boolean {
+  return typeof target === "function" || isPlugin("plugin" in target ? target.plugin : target);
 }
 
 function isPipeline(webhooks: AdmitTarget): webhooks is Pipeline {
