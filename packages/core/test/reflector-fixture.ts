@@ -9,7 +9,7 @@ import { createScriptedCluster, namespace, type ScriptedCluster } from "./script
 export const SECOND = 1_000;
 export const MINUTE = 60 * SECOND;
 
-type ReadOptions = Pick<ReflectorOptions, "optional" | "selection">;
+type ReadOptions = Pick<ReflectorOptions, "optional" | "isThirdParty" | "selection">;
 
 /**
  * Runs a test with a reflector, which copies objects from a fake API server. Afterwards, closes the reflector and
@@ -29,7 +29,7 @@ export async function withReflector(
   expect(fixture.clock.waiting()).to.equal(0);
 }
 
-function startFixture(prepare: (cluster: ScriptedCluster) => void, { optional = false, selection = {} }: ReadOptions) {
+function startFixture(prepare: (cluster: ScriptedCluster) => void, readOptions: ReadOptions) {
   const clock = createFakeClock();
   const cluster = createScriptedCluster();
   const store = createStore();
@@ -37,7 +37,7 @@ function startFixture(prepare: (cluster: ScriptedCluster) => void, { optional = 
   cluster.listed = { items: [namespace("a", "7")], resourceVersion: "10" };
   prepare(cluster);
   const options = { connection: cluster, resource: "v1/namespaces", store, log, clock };
-  const reflector = startReflector({ ...options, optional, selection, transform: toFrozenObject });
+  const reflector = startReflector({ ...options, ...readOptions, transform: toFrozenObject });
   const names = () => store.list().map(({ metadata }) => metadata?.name);
   return { clock, cluster, store, log, reflector, names };
 }

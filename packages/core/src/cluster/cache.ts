@@ -1,4 +1,6 @@
 import { Counter, Gauge, type Registry } from "@prometheus-io/client";
+import { isCustomGroup } from "../k8s/builtin-resources.ts";
+import { parseResourceKey } from "../k8s/resource.ts";
 import type { Logger } from "../logger.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { type DeclaredRead, getSelections, type ObjectSelection } from "./cluster.ts";
@@ -47,6 +49,8 @@ export interface PluginCaches {
 export interface PluginCachesOptions {
   readonly connection: Pick<ClusterConnection, "list" | "watch" | "listResources" | "namespace">;
   readonly reads: readonly DeclaredRead[];
+  /** Returns whether this server is the conversion webhook of a resource. @default it converts none */
+  readonly isConverted?: (resource: string) => boolean;
   readonly log: Logger;
   readonly clock: Clock;
   /** The registry for the metrics `gatewright_cluster_cache_*`. */
@@ -57,7 +61,14 @@ export interface PluginCachesOptions {
  * Starts the caches for the `reads` of all plugins, and returns before they are filled. Each plugin has its own caches,
  * so that its functions cannot change what another plugin reads.
  */
-export function startPluginCaches({ connection, reads, log, clock, registry }: PluginCachesOptions): PluginCaches {
+export function startPluginCaches({
+  connection,
+  reads,
+  isConverted,
+  log,
+  clock,
+  registry,
+}: PluginCachesOptions): PluginCaches {
   const startForRead = (read: DeclaredRead): Cache[] => {
     if (read.optional) void warnIfMisspelled(read.resource, connection, log);
     if (read.cache === false) return [];
@@ -65,6 +76,7 @@ export function startPluginCaches({ connection, reads, log, clock, registry }: P
       connection,
       resource: read.resource,
       optional: read.optional,
+      isThirdParty: isCustomGroup(parseResourceKey(read.resource)?.group ?? "") && !isConverted?.(read.resource),
       transform: createTransform(read),
       log,
       clock,

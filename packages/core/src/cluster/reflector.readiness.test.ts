@@ -159,3 +159,41 @@ describe("the readiness of a reflector whose lists succeed", () => {
       (cluster) => (cluster.opened = "hang"),
     ));
 });
+
+describe("the readiness of a reflector whose resource breaks", () => {
+  for (const [isThirdParty, statuses, expected] of [
+    [true, [404, 429, 500, 503], [true]],
+    [true, [0, 401, 403], [true, false]],
+    [false, [404, 429, 500], [true, false]],
+  ] as const) {
+    for (const status of statuses) {
+      const outcome = expected.length === 1 ? "stays ready" : "becomes unready";
+      it(`${outcome} after status ${status} for a ${isThirdParty ? "custom" : "built-in"} resource`, () =>
+        withReflector(
+          async (fixture) => {
+            const { cluster, reflector, names } = fixture;
+            cluster.listed = cluster.revision = failure(status);
+            cluster.newest().end();
+            expect(await observeReadiness(fixture, MINUTE)).to.deep.equal(expected);
+            expect([reflector.isStale(), names()]).to.deep.equal([true, ["a"]]);
+          },
+          undefined,
+          { isThirdParty },
+        ));
+    }
+  }
+
+  it("stays ready if only the watch of a custom resource fails, but not in a later partition", () =>
+    withReflector(
+      async (fixture) => {
+        const { cluster } = fixture;
+        cluster.opened = failure(429);
+        cluster.newest().end();
+        expect(await observeReadiness(fixture, MINUTE)).to.deep.equal([true]);
+        cluster.listed = cluster.revision = unreachable();
+        expect((await observeReadiness(fixture, MINUTE)).at(-1)).to.equal(false);
+      },
+      undefined,
+      { isThirdParty: true },
+    ));
+});

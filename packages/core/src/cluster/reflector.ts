@@ -25,12 +25,15 @@ export interface Reflector {
   isStale(): boolean;
   /**
    * Returns false if the store is stale, with two exceptions. An optional resource is unready only during startup or if
-   * access is forbidden. A namespaced watch stays ready if its permission is revoked later.
+   * access is forbidden. A watch that has worked stays ready if it's namespaced and its permission is revoked, or while
+   * `isUnserved` is true.
    */
   isReady(): boolean;
+  /** Returns whether the API server last responded with 404, 429 or 5xx for a required third-party resource. */
+  isUnserved(): boolean;
   /** Returns whether the API server has responded with 403 since the last healthy watch. */
   wasForbidden(): boolean;
-  /** Returns the error of the last list, if the store is stale because an optional resource is not available. */
+  /** Returns the error of the last list, if the store is stale because an optional or third-party resource is down. */
   getOutage(): Error | undefined;
   /** Returns false if the last call showed that the cluster does not have an optional resource. */
   isInstalled(): boolean;
@@ -46,6 +49,8 @@ export interface ReflectorOptions {
   readonly resource: string;
   /** With true, the store is empty and up to date while the cluster does not have the resource. @default false */
   readonly optional?: boolean | undefined;
+  /** Whether it's a custom or aggregated resource that this server doesn't convert itself. @default false */
+  readonly isThirdParty?: boolean | undefined;
   /** @default all objects of the resource */
   readonly selection?: ObjectSelection;
   /** Converts each object of a list as soon as it arrives. */
@@ -81,6 +86,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
     isCurrent: () => loop.freshness.isCurrent(),
     isStale: () => loop.freshness.isStale(),
     isReady: () => loop.isReady(),
+    isUnserved: () => loop.isUnserved(),
     wasForbidden: () => loop.wasForbidden(),
     getOutage: () => loop.getOutage(),
     isInstalled: () => loop.isInstalled,
@@ -98,8 +104,8 @@ class FailureStreak {
   backoffExponent = 0;
   /** Whether a watch failed soon after it was established. */
   hasBrokenWatch = false;
-  /** Whether the latest failure was a 403. */
-  isForbidden = false;
+  /** The HTTP status of the latest failure, or 0 without a response. */
+  status = 0;
   /** Whether any of the failures was a 403. */
   wasForbidden = false;
 }
@@ -149,13 +155,20 @@ class ListWatchLoop {
     if (!this.freshness.isStale()) return true;
     const { selection, optional, clock } = this.#options;
     // Deleting a namespace also deletes the server's Role in it. That must not make all replicas unready.
-    if (this.#failures.isForbidden) return this.#hasWatched && selection?.namespace !== undefined;
-    if (!optional) return false;
+    if (this.#failures.status === 403) return this.#hasWatched && selection?.namespace !== undefined;
+    if (!optional) return this.#hasWatched && this.isUnserved();
     // Wait for a pending list, or for the discovery that follows a 404. Limit the wait, because a conversion webhook
     // can block the first list for half a minute.
     const { status } = getClusterErrorFields(this.#listError);
     const isPending = this.#listError === undefined || status === 404;
     return !isPending || clock.now() > this.#startedAt + STALE_AFTER_MS;
+  }
+
+  isUnserved(): boolean {
+    const { isThirdParty = false, optional } = this.#options;
+    // A failed watch counts too: without its conversion webhook, a list still succeeds if its objects don't need it.
+    const { status } = this.#failures;
+    return isThirdParty && !optional && (status === 404 || status === 429 || status >= 500);
   }
 
   wasForbidden(): boolean {
@@ -307,10 +320,10 @@ class ListWatchLoop {
     // Relist promptly after a 410, unless the last list was a moment ago and didn't help.
     if (status === 410 && clock.now() - this.#listedAt >= HEALTHY_WATCH_MS) failures.backoffExponent = 0;
     this.freshness.endWatch();
-    failures.isForbidden = status === 403;
-    failures.wasForbidden ||= failures.isForbidden;
+    failures.status = status ?? 0;
+    failures.wasForbidden ||= status === 403;
     // Log only the first failure of a streak prominently, so that an outage doesn't flood the log.
-    const firstLevel = failures.isForbidden ? "error" : "warn";
+    const firstLevel = status === 403 ? "error" : "warn";
     const level = failures.count === 0 ? firstLevel : "debug";
     failures.count++;
     log[level]({ resource, err: error }, "cannot watch the resource; retrying");

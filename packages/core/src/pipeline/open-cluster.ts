@@ -25,7 +25,7 @@ export interface OpenCluster {
   /** Returns a copy of a plugin whose `context.cluster` and `context.can` use this cluster. */
   connectPlugin(plugin: LoadedPlugin): LoadedPlugin;
   /** Returns the resources in a plugin's `reads` whose stale cache makes the server unready. */
-  getStaleReads(access: ClusterAccess): string[];
+  getStaleReads(access: ClusterAccess, ignoreUnserved: boolean): string[];
   /** Returns the reads in other namespaces that haven't worked yet, such as `v1/configmaps in team-a`. */
   getPendingForeignReads(access: ClusterAccess): string[];
   close(): Promise<void>;
@@ -35,6 +35,8 @@ interface OpenClusterOptions {
   readonly log: Logger;
   readonly registry: Registry;
   readonly aroundCall: AroundClusterCall | undefined;
+  /** Returns whether this server is the conversion webhook of a resource. */
+  readonly isConverted: (resource: string) => boolean;
 }
 
 const NO_CLUSTER: OpenCluster = {
@@ -72,7 +74,7 @@ export function findMissingClusterIssues(webhooks: readonly LoadedWebhook[]): Lo
 export async function openCluster(
   webhooks: readonly LoadedWebhook[],
   source: ClusterSource | undefined,
-  { log, registry, aroundCall }: OpenClusterOptions,
+  { log, registry, aroundCall, isConverted }: OpenClusterOptions,
 ): Promise<OpenCluster> {
   const issuesWithoutCluster = findMissingClusterIssues(webhooks);
   const needsCluster = issuesWithoutCluster.length > 0;
@@ -96,7 +98,7 @@ export async function openCluster(
   }
   const connection = await getConnection();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
-  const caches = startPluginCaches({ connection, reads, log, clock: systemClock, registry });
+  const caches = startPluginCaches({ connection, reads, isConverted, log, clock: systemClock, registry });
   const backend = { connection, getCaches: caches.forRead, username: createUsernameLookup(connection) };
   const isForeign = ({ selection: { namespace } }: Cache) =>
     namespace !== undefined && namespace !== connection.namespace;
@@ -110,9 +112,12 @@ export async function openCluster(
       connect: getConnection,
       openCluster: createScopedCluster(plugin.name, plugin.access, backend),
     }),
-    getStaleReads: (access) =>
+    getStaleReads: (access, ignoreUnserved) =>
       [...access.reads.values()]
-        .filter((read) => caches.forRead(read).some(isBlocking))
+        .filter(({ resource }) => !isConverted(resource))
+        .filter((read) =>
+          caches.forRead(read).some((cache) => isBlocking(cache) && !(ignoreUnserved && cache.isUnserved())),
+        )
         .map(({ resource }) => resource),
     getPendingForeignReads: (access) =>
       [...access.reads.values()]

@@ -50,9 +50,12 @@ export interface Pipeline {
    * Returns the names of the plugins that are not ready. A plugin that does not respond within 0.9 s is not ready. If
    * the caches of a plugin's `reads` are stale, the resources follow the plugin's name:
    * `quota (cannot watch v1/namespaces)`.
+   *
+   * @param options - with `ignoreUnserved`, a custom or aggregated resource that the API server can't serve is
+   *   tolerated even if its cache has never worked
    * @internal
    */
-  unready(): Promise<string[]>;
+  unready(options?: { ignoreUnserved: boolean }): Promise<string[]>;
   /**
    * Returns the enforced plugins that can't read in another namespace yet, which `unready` tolerates:
    * `quota (needs a Role for v1/configmaps in team-a)`.
@@ -151,6 +154,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     log,
     registry,
     aroundCall: options.aroundClusterCall,
+    isConverted: (key) => convertedResources.includes(removeVersion(key)),
   });
   const connected = mapPlugins(withRunners, cluster.connectPlugin);
   let reconcile: boolean;
@@ -179,7 +183,6 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     await cluster.close();
     stopWatchdog?.();
   };
-  const isConverted = (key: string) => convertedResources.includes(removeVersion(key));
   // A connection from the caller has a namespace even if no plugin needs it. A function may not have been called.
   const connection = typeof options.cluster === "function" ? cluster.backend?.connection : options.cluster;
   const reviewers = createReviewers(webhooks, observer, cluster.backend?.connection, options.onVersionMismatch);
@@ -195,7 +198,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     optionalResources: plugins.flatMap(({ access }) =>
       [...access.reads.values()].filter(({ optional }) => optional).map(({ resource }) => resource),
     ),
-    unready: createReadiness(plugins, (access) => cluster.getStaleReads(access).filter((key) => !isConverted(key))),
+    unready: createReadiness(plugins, cluster.getStaleReads),
     listMissingRoles: () =>
       plugins.flatMap(({ name, enforcement, access }) => {
         const reads = enforcement === "enforce" ? cluster.getPendingForeignReads(access) : [];

@@ -16,8 +16,8 @@ const READY_TIMEOUT_MS = 900;
  */
 export function createReadiness(
   plugins: readonly LoadedPlugin[],
-  getStaleReads: (access: ClusterAccess) => string[],
-): () => Promise<string[]> {
+  getStaleReads: (access: ClusterAccess, ignoreUnserved: boolean) => string[],
+): (options?: { ignoreUnserved: boolean }) => Promise<string[]> {
   // Probes share a pending call, so that calls to a hanging `ready` don't pile up.
   const pendingChecks = new Map<LoadedPlugin, Promise<boolean>>();
   const errorLoggers = new Map<Logger, ReturnType<typeof createThrottledErrorLog>>();
@@ -40,10 +40,10 @@ export function createReadiness(
     }
     return Promise.race([result, delay(READY_TIMEOUT_MS, false, { ref: false })]);
   };
-  return async () => {
+  return async (options) => {
     const results = await Promise.all(plugins.map(isReady));
     return plugins.flatMap(({ name, access }, index) => {
-      const stale = getStaleReads(access);
+      const stale = getStaleReads(access, options?.ignoreUnserved ?? false);
       if (stale.length > 0) return [`${name} (cannot watch ${stale.join(", ")})`];
       return results[index] ? [] : [name];
     });

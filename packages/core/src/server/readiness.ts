@@ -10,7 +10,7 @@ interface ReadinessOptions {
   getRegistration(): Registration | undefined;
   /** Returns whether the server is shutting down because of an uncaught error. */
   hasCrashed(): boolean;
-  listUnreadyPlugins(): Promise<string[]>;
+  listUnreadyPlugins(options: { ignoreUnserved: boolean }): Promise<string[]>;
   /** Returns the enforced plugins that lack a Role in another namespace. */
   listMissingRoles(): string[];
   /** Returns the reasons why the self-test hasn't passed. */
@@ -24,7 +24,8 @@ export function createReadinessCheck(options: ReadinessOptions): () => Promise<s
   return async () => {
     // Unlike after SIGTERM, the Pod isn't terminating, so only this probe removes it from the Service.
     if (options.hasCrashed()) return ["shutting down after an uncaught error"];
-    const reasons = await options.listUnreadyPlugins();
+    // Only the registration can tell a replacement from a release that reads the wrong resource.
+    const reasons = await options.listUnreadyPlugins({ ignoreUnserved: options.registersWebhooks });
     const certificateError = findVerificationError(certificate.source);
     if (certificateError !== undefined) reasons.push(certificateError);
     for (const issue of listRegistrationIssues(options)) reasons.push(`registration (${issue})`);
@@ -34,9 +35,10 @@ export function createReadinessCheck(options: ReadinessOptions): () => Promise<s
     // Wait for the newest certificate, which is the one that the registration checks. If another replica has already
     // replaced the certificate that we started with, API servers may never have trusted it.
     if (!certificate.isUpToDate()) reasons.push("the newest certificate is not in use yet");
-    // Only check the Roles and run the self-test during a rollout, when the old replicas keep serving if either fails.
+    // Only require all reads and the self-test during a rollout, when the old replicas keep serving if either fails.
     if (reasons.length === 0 && options.registersWebhooks && (await options.getRegistration()?.isRollingOut?.())) {
-      reasons.push(...options.listMissingRoles().map((plugin) => `plugin ${plugin}`));
+      reasons.push(...(await options.listUnreadyPlugins({ ignoreUnserved: false })));
+      if (reasons.length === 0) reasons.push(...options.listMissingRoles().map((plugin) => `plugin ${plugin}`));
       if (reasons.length === 0) reasons.push(...(await options.runSelfTest()));
     }
     wasReady = reasons.length === 0;

@@ -31,7 +31,7 @@ export interface StartedWebhooks extends StartedPlugins {
   /** Undefined without the watchdog, the only other part that may exit the process. */
   readonly sanityCheck: (() => void) | undefined;
   /** Returns the plugins that are not ready, as `plugin quota`. */
-  unready(): Promise<string[]>;
+  readonly unready: Pipeline["unready"];
   close(): Promise<void>;
 }
 
@@ -106,7 +106,7 @@ export async function startWebhooks(
     conversions: conversionEndpoints,
     routes,
     sanityCheck: options.watchdog ? createSanityCheck() : undefined,
-    unready: async () => (await pipeline.unready()).map((name) => `plugin ${name}`),
+    unready: async (tolerance) => (await pipeline.unready(tolerance)).map((name) => `plugin ${name}`),
     async close() {
       try {
         await undoOnStart?.();
