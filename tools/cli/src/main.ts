@@ -3,10 +3,13 @@ import { exitAfterOutput, exitCodes } from "@gatewright/server/program";
 import { runGatewright } from "./run-gatewright.ts";
 import { getProcessTerminal, reserveStdout } from "./terminal/terminal.ts";
 
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  // `gatewright manifests | head` closes the pipe early, which is not an error.
-  if (error.code !== "EPIPE") throw error;
-});
+for (const stream of [process.stdout, process.stderr]) {
+  stream.on("error", (error: NodeJS.ErrnoException) => {
+    // `gatewright manifests | head` closes the pipe early, and `dev` still has to clean up after its terminal closes.
+    const isClosed = error.code === "EPIPE" || (error.code === "EIO" && stream.isTTY);
+    if (!isClosed) throw error;
+  });
+}
 const args = process.argv.slice(2);
 // `serve` logs to standard output and keeps running after its command returns, so don't redirect its output or exit.
 const isServer = args.find((argument) => !argument.startsWith("-")) === "serve";

@@ -19,7 +19,8 @@ export async function checkTypes(folder: string, signal: AbortSignal): Promise<s
   const output = await new Promise<string>((done) => {
     // Ignore the exit status, because tsc fails for every type error and prints these errors to stdout.
     execFile(process.execPath, args, { cwd: folder, signal }, (_error, stdout) => done(stdout));
-  });
+    // `execFile` can also throw, for example while an install is writing the project's Node.js.
+  }).catch(() => "");
   const errors = output.split("\n").filter((line) => /error TS\d+/.test(line));
   const omittedCount = errors.length - MAX_ERRORS;
   return [...errors.slice(0, MAX_ERRORS), ...(omittedCount > 0 ? [`and ${omittedCount} more type errors`] : [])];

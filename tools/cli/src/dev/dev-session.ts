@@ -214,6 +214,7 @@ export class DevSession {
 
   #onCrashed(reason: string): void {
     const message = `the plugin process exited (${reason}); restarting it`;
+    this.#state.plugins = [];
     this.#state.loadError = message;
     this.#inspector.broadcastState();
     this.#print(`✕ ${message}`);
@@ -224,7 +225,7 @@ export class DevSession {
     this.#state.loadError = message;
     delete this.#state.loading;
     this.#inspector.broadcastState();
-    const note = this.#state.plugins.length > 0 ? "; the previous version is still active" : "";
+    const note = this.#state.plugins.length > 0 ? "; the previous version is still active" : "; no plugin runs";
     // Don't name the saved file, because the error can be in a different one.
     this.#print(`✕ the plugins failed to load${note}\n${message}`);
   }

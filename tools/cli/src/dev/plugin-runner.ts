@@ -72,8 +72,8 @@ export class PluginRunner {
   /** The configuration file and the project files that it imports. */
   readonly #files = new Set<string>();
   readonly #watcher: FileWatcher;
-  /** A pre-forked worker, which makes the next reload faster. */
-  #spare: Worker;
+  /** A pre-forked worker, which makes the next reload faster. Undefined if the fork has failed. */
+  #spare: Worker | undefined;
   /** The current worker, followed by replaced workers that are still serving. */
   #workers: Worker[] = [];
   #hasLastLoadFailed = false;
@@ -86,7 +86,7 @@ export class PluginRunner {
 
   constructor(options: PluginRunnerOptions) {
     this.#options = options;
-    this.#spare = this.#fork();
+    this.#replaceSpare();
     this.#watcher = watchFiles(
       dirname(resolve(options.config)),
       (file) => this.#onChange(file),
@@ -127,14 +127,20 @@ export class PluginRunner {
     this.#isClosed = true;
     await this.#watcher.close();
     // A load in progress runs in the spare worker and then forks a new one, so kill the spare before and after.
-    this.#spare.child.kill("SIGKILL");
+    this.#spare?.child.kill("SIGKILL");
     await this.#waitForLoads();
-    this.#spare.child.kill("SIGKILL");
+    this.#spare?.child.kill("SIGKILL");
     await Promise.all(this.#workers.map((worker) => stop(worker)));
   }
 
   async #load(savedFile: string | undefined): Promise<void> {
     if (this.#isClosed) return;
+    try {
+      // A spare exits by itself if a package manager replaces its modules while it starts.
+      if (this.#spare === undefined || hasExited(this.#spare.child)) this.#spare = this.#fork();
+    } catch (error) {
+      return this.#fail(`cannot start the plugin process: ${(error as Error).message}. Save a file to try again`);
+    }
     const worker = this.#spare;
     this.#pending = worker;
     const response = await this.#requestLoad(worker, savedFile);
@@ -143,11 +149,13 @@ export class PluginRunner {
     if (response.type === "ready" && !isCancelled) return this.#activate(worker, response, savedFile);
 
     worker.child.kill("SIGKILL");
-    this.#spare = this.#fork();
-    if (response.type === "failed" && !isCancelled && !this.#isClosed) {
-      this.#hasLastLoadFailed = true;
-      this.#options.onFailed(response.message);
-    }
+    this.#replaceSpare();
+    if (response.type === "failed" && !isCancelled && !this.#isClosed) this.#fail(response.message);
+  }
+
+  #fail(message: string): void {
+    this.#hasLastLoadFailed = true;
+    this.#options.onFailed(message);
   }
 
   /** Tells a worker to load the plugins, and reports progress until it's ready or has failed. */
@@ -195,7 +203,7 @@ export class PluginRunner {
     } catch (error) {
       // For example, the API server rejects a match condition.
       this.#workers = this.#workers.filter((other) => other !== worker);
-      this.#spare = this.#fork();
+      this.#replaceSpare();
       onFailed((error as Error).message);
       return stop(worker);
     }
@@ -207,15 +215,30 @@ export class PluginRunner {
       void delay(RETIRE_MS, undefined, { ref: false }).then(() => previous.map(stop));
     }
     this.#workers = this.#workers.filter((candidate) => candidate.child.exitCode === null);
-    this.#spare = this.#fork();
+    this.#replaceSpare();
   }
 
+  #replaceSpare(): void {
+    try {
+      this.#spare = this.#fork();
+    } catch {
+      // The next load forks again, and reports the error.
+      this.#spare = undefined;
+    }
+  }
+
+  /** @throws Error if the process doesn't start, for example while `npm ci` replaces the project's Node.js */
   #fork(): Worker {
     const child = fork(new URL("worker/main.js", import.meta.url), {
       env: this.#options.env,
       // The worker connects to the cluster, so an exec credential plugin may need the terminal.
       stdio: ["inherit", "inherit", "inherit", "ipc"],
     });
+    // Never return a child without a pid: on Node.js 22.19, its `kill()` signals an arbitrary process.
+    if (child.pid === undefined) {
+      child.once("error", () => {});
+      throw new Error(`failed to run ${process.execPath}`);
+    }
     child.on("message", (message: FromWorker) => {
       if (message.type === "file") this.#watch(message.path);
       if (message.type === "review") this.#options.onReview(message.review);
@@ -258,9 +281,13 @@ export class PluginRunner {
   }
 }
 
+function hasExited({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null;
+}
+
 /** Asks a worker to shut down, and kills it after `SHUTDOWN_MS`. */
 async function stop({ child, send }: Pick<Worker, "child" | "send">): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
+  if (hasExited(child)) return;
   const exited = new Promise((done) => child.once("exit", done));
   send({ type: "close" });
   const timer = setTimeout(() => child.kill("SIGKILL"), SHUTDOWN_MS);

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { mkdir, rename, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, open, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -68,8 +68,8 @@ describe("gatewright dev", () => {
     await once(child, "exit");
   }
 
-  function spawnDev(folder: string, args: readonly string[] = []) {
-    const child = spawn(process.execPath, [MAIN, "dev", "--port", "0", ...args], {
+  function spawnDev(folder: string, args: readonly string[] = [], node = process.execPath) {
+    const child = spawn(node, [MAIN, "dev", "--port", "0", ...args], {
       cwd: folder,
     });
     started.push(child);
@@ -287,6 +287,68 @@ describe("gatewright dev", () => {
       await cluster.close();
       await interrupt(child);
     });
+
+    async function startInCluster(node?: string) {
+      const { folder, useContext } = await createProject();
+      await useContext("test");
+      const running = spawnDev(folder, options, node);
+      await running.waitForOutput("Inspector: ");
+      /** Saves a file, and waits for a text in the output that follows. */
+      const save = async (expected: string, text = `export const message = "${Math.random()}";`) => {
+        const { length } = running.getOutput();
+        await writeFile(join(folder, "message.ts"), text);
+        await waitUntil(() => running.getOutput().includes(expected, length), { what: expected });
+      };
+      /** Kills a worker, and waits until `dev` has noticed. */
+      const kill = async (worker: "current" | "spare") => {
+        const { pid } = running.child;
+        const [current, spare] = (await readFile(`/proc/${pid}/task/${pid}/children`, "utf8")).match(/\d+/g) ?? [];
+        const workerPid = Number({ current, spare }[worker]);
+        process.kill(workerPid, "SIGKILL");
+        await waitUntil(() => !existsSync(`/proc/${workerPid}`));
+      };
+      return { ...running, save, kill };
+    }
+
+    it("replaces a spare worker that has died, and says that no plugin runs if it can't restart one", async () => {
+      const { child, save, kill, waitForOutput } = await startInCluster();
+      await kill("spare");
+      await save("the previous version is still active", "export const");
+      await kill("current");
+      await waitForOutput("the plugins failed to load; no plugin runs");
+      await save("1 plugin runs");
+      await interrupt(child);
+    });
+
+    it("reports a failed load while an install replaces its Node.js, and reloads afterwards", async () => {
+      const node = join(await createFolder({}), "node");
+      await copyFile(process.execPath, node);
+      const { child, save } = await startInCluster(node);
+      await rm(node);
+      // This reload still has its spare worker.
+      await save("1 plugin runs");
+      await save("cannot start the plugin process");
+      await copyFile(process.execPath, node);
+      // While the file is open for writing, `fork` throws instead of emitting an error.
+      const writer = await open(node, "a");
+      await save("ETXTBSY").finally(() => writer.close());
+      await save("1 plugin runs");
+      await interrupt(child);
+      expect(child.exitCode).to.equal(0);
+    });
+
+    for (const signal of ["SIGHUP", "SIGINT"] as const) {
+      it(`removes its webhooks on ${signal} although its output is closed`, async () => {
+        const { child } = await startInCluster();
+        const listWebhooks = async () => (await plane.kubectl(["get", "validatingwebhookconfigurations"])).stdout;
+        expect(await listWebhooks()).not.to.equal("");
+        child.stdout.destroy();
+        child.stderr.destroy();
+        child.kill(signal);
+        await once(child, "exit");
+        expect(await listWebhooks()).to.equal("");
+      });
+    }
 
     it("skips a plugin that only reconciles, wherever it is listed", async () => {
       const { folder, useContext } = await createProject();

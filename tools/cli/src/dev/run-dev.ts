@@ -5,7 +5,7 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { DevSession } from "./dev-session.ts";
 import type { DevOptions } from "./open-cluster.ts";
 
-/** Runs `gatewright dev` until Ctrl-C or SIGTERM. */
+/** Runs `gatewright dev` until Ctrl-C or SIGTERM, or until its terminal closes. */
 export async function runDev(terminal: Terminal, options: DevOptions): Promise<void> {
   const folder = resolve(terminal.cwd, ".gatewright");
   await mkdir(folder, { recursive: true, mode: 0o700 });

@@ -6,7 +6,10 @@ const SIGNALS = ["SIGINT", "SIGTERM"] as const;
  */
 const DUPLICATE_SIGNAL_MS = 500;
 
-/** Resolves on the next Ctrl-C or SIGTERM. Another signal kills the process, unless it's an immediate duplicate. */
+/**
+ * Resolves on the next Ctrl-C, SIGTERM or SIGHUP. Another Ctrl-C or SIGTERM kills the process, unless it's an immediate
+ * duplicate. A closing terminal can send several SIGHUPs, so those never do.
+ */
 export function waitForShutdownSignal(): Promise<void> {
   return new Promise((resolve) => {
     const onSignal = (): void => {
@@ -15,6 +18,6 @@ export function waitForShutdownSignal(): Promise<void> {
         for (const signal of SIGNALS) process.off(signal, onSignal);
       }, DUPLICATE_SIGNAL_MS).unref();
     };
-    for (const signal of SIGNALS) process.on(signal, onSignal);
+    for (const signal of [...SIGNALS, "SIGHUP"]) process.on(signal, onSignal);
   });
 }

@@ -200,5 +200,5 @@ process.once("message", (message: ToWorker) => {
 });
 // Don't outlive the parent process.
 process.once("disconnect", () => process.exit());
-// Ignore Ctrl-C, which reaches the whole process group, so that the parent controls when a worker exits.
-process.on("SIGINT", () => {});
+// Ignore Ctrl-C and a closed terminal, which reach the whole process group, so that the parent decides when to exit.
+for (const signal of ["SIGINT", "SIGHUP"]) process.on(signal, () => {});
