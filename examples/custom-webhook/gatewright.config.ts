@@ -19,5 +19,5 @@ export default defineConfig({
   },
   middleware: [requestLog],
   metrics: { port: 9090 },
-  deployment: { name: "custom-webhook", namespace: "custom-webhook" },
+  deployment: { name: "custom-webhook" },
 });

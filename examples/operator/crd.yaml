@@ -12,7 +12,8 @@ spec:
     webhook:
       conversionReviewVersions: [v1]
       clientConfig:
-        service: { name: backup-webhooks, namespace: backup-system, path: /convert/backupplans.backup.example.com }
+        service:
+          { name: backup-webhooks, namespace: backup-webhooks-system, path: /convert/backupplans.backup.example.com }
   versions:
     - name: v1
       served: true

@@ -6,5 +6,5 @@ import validation from "./src/validation.ts";
 export default defineConfig({
   webhooks: { "backupplans.backup.example.com": { plugins: [defaults(), validation()] } },
   conversions: [conversion],
-  deployment: { name: "backup-webhooks", namespace: "backup-system" },
+  deployment: { name: "backup-webhooks", namespace: "backup-webhooks-system" },
 });

@@ -5,7 +5,6 @@ kind: Configuration
 # All objects of this server have its name, so that the cluster can have another installation of Gatewright.
 deployment:
   name: etcd-guard
-  namespace: etcd-guard
 
 metrics: { port: 9090 }
 cluster: {}

@@ -88,8 +88,8 @@ const descriptions: Readonly<Record<string, string>> = {
     "Without tls, this key also turns on tls.secret, cluster and registration. Default: see the nested keys.",
   "deployment.name": "Name of the Deployment, the Service and the other objects. Must be unique in the cluster.",
   "deployment.namespace":
-    "Namespace of the objects. Use a dedicated one: the manifests include the Namespace, so uninstalling deletes " +
-    "everything in it, including volume claims. " +
+    "Namespace of the objects, which the webhooks don't review. Plain manifests include the Namespace only if it " +
+    "has the default name, so create any other one yourself. " +
     "Default: the name followed by -system in manifests; the pod's namespace in a server.",
   "deployment.image":
     "The server's image, which contains the plugins. Default: the published image of this version, if one exists and " +

@@ -3,6 +3,10 @@ import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { createServer } from "@gatewright/core";
+import { connectCluster, registerWebhooks, selfManagedCertificate } from "@gatewright/kubernetes";
+import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
+import { startTcpProxy } from "@gatewright/test-helpers";
 import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -48,6 +52,7 @@ describe("the documented commands that delete objects", () => {
     const cleanUp = await findBlock("docs/operations.md", "get configmaps");
     const listConfigMaps = () => list(`configmaps ${IN_NAMESPACE} --field-selector metadata.name!=kube-root-ca.crt`);
     await generate("gatewright", 1, "-o", "kustomize", "--output-dir", join(plane.dir, "base"));
+    await shell("kubectl create namespace gatewright-system");
     await apply(await shell("kubectl kustomize base"));
     await apply(await generate("gatewright", 2));
     const unused = (await listConfigMaps()).filter((name) => name.includes("-config-"));
@@ -81,7 +86,7 @@ describe("the documented commands that delete objects", () => {
   });
 
   it("can uninstall the server without its namespace", async () => {
-    const manifests = await generate("guest", 1);
+    const manifests = await generate("gatewright", 1);
     await apply(manifests);
     await writeFile(join(plane.dir, "guest.yaml"), manifests);
     const [selector] = /--selector '!pod-security[^']*'/.exec(await readFile("docs/deploying.md", "utf8")) ?? [];
@@ -89,6 +94,63 @@ describe("the documented commands that delete objects", () => {
     await shell(`cat guest.yaml | kubectl delete -f - ${selector}`);
     expect(await list("-f guest.yaml --ignore-not-found")).to.deep.equal(["namespace/gatewright-system"]);
     expect(await shell("kubectl get namespace gatewright-system")).to.include("Active");
+  });
+
+  it("leave a team's Namespace and objects as they were, and remove what the server left there", async () => {
+    const labels = { "istio-injection": "enabled", "pod-security.kubernetes.io/enforce": "privileged" };
+    await apply(JSON.stringify({ apiVersion: "v1", kind: "Namespace", metadata: { name: "platform", labels } }));
+    await shell(`
+      kubectl create secret generic shop-tls --namespace platform
+      kubectl create configmap hook-config-extra --namespace platform
+      kubectl create role shop --verb get --resource pods --namespace platform`);
+    await waitUntil(async () => (await list("configmaps --namespace platform")).length === 2);
+    const readState = () =>
+      shell(`
+        kubectl get namespace platform --output yaml
+        kubectl get secrets,configmaps,leases,roles,deployments --namespace platform --output name
+        kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name`);
+    const original = await readState();
+
+    const file = join(plane.dir, "hook.yaml");
+    const config = {
+      deployment: { name: "hook", namespace: "platform", image: "a:1" },
+      webhooks: { "hook.example.com": { plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }] } },
+    };
+    // The upgrade leaves the first ConfigMap behind.
+    for (const log of ["info", "warn"]) {
+      await writeFile(file, JSON.stringify({ ...config, log }));
+      await writeFile(join(plane.dir, "hook-manifests.yaml"), await gatewright("manifests", "-c", file));
+      await shell("kubectl apply --server-side --force-conflicts -f hook-manifests.yaml");
+    }
+    expect(await list("deployments --namespace platform")).to.deep.equal(["deployment.apps/hook"]);
+    // There is no kubelet, so run the server here.
+    const proxy = await startTcpProxy();
+    const server = await createServer({
+      port: 0,
+      log: "silent",
+      shutdown: { gracePeriodSeconds: 0 },
+      cluster: async () => ({ ...(await connectCluster({ kubeconfig: plane.kubeconfig })), namespace: "platform" }),
+      leaderElection: { namespace: "platform" },
+      tls: selfManagedCertificate({ service: { name: "hook" }, hosts: ["127.0.0.1"] }),
+      registration: registerWebhooks({ name: "hook", url: `https://127.0.0.1:${proxy.port}` }),
+      webhooks: { "hook.example.com": { plugins: [namespaceTenancy()] } },
+    });
+    proxy.target = server.port;
+    try {
+      const metadata = { generateName: "team-", annotations: { "tenancy.gatewright.dev/owners": '["alice"]' } };
+      await waitUntil(async () => {
+        await plane.request("/api/v1/namespaces", { body: { metadata } });
+        return (await readState()).includes("gatewright-approval-");
+      });
+    } finally {
+      await server.close();
+      await proxy.close();
+    }
+
+    await shell("kubectl delete -f hook-manifests.yaml");
+    const cleanUp = await findBlock("docs/deploying.md", "delete secrets");
+    await shell(cleanUp.replace(/^name=.*/, "name=hook namespace=platform"));
+    expect(await readState()).to.equal(original);
   });
 
   it("select the plugins' quotas and RoleBindings, but not a user's copies of them", async () => {

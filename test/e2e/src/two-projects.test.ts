@@ -28,6 +28,7 @@ const FORMATS = {
     install: `
       ${MANIFESTS} -o kustomize --output-dir base
       echo "{ resources: [base], namespace: $TEAM }" > kustomization.yaml
+      kubectl create namespace $TEAM
       kubectl apply --server-side --force-conflicts -k .`,
     uninstall: "kubectl delete --wait=false --ignore-not-found -k .",
   },

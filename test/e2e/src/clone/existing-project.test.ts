@@ -21,6 +21,7 @@ const snippets = findSnippets(PAGE, fs.readFileSync(PAGE, "utf8"));
 
 /** The name and the namespace of the guide's installation. */
 const NAME = "my-webhook";
+const NAMESPACE = `${NAME}-system`;
 
 const PACKAGES = "@gatewright/core @gatewright/server @gatewright/testing gatewright";
 
@@ -140,10 +141,10 @@ for (const [manager, project] of [
       const devTools = ["{.,packages/*}/node_modules/{gatewright,typescript}", "node_modules/.pnpm/gatewright@*"];
       expect(fs.globSync(devTools, { cwd: image })).to.deep.equal([]);
 
-      const tokenPath = `/api/v1/namespaces/${NAME}/serviceaccounts/${NAME}/token`;
+      const tokenPath = `/api/v1/namespaces/${NAMESPACE}/serviceaccounts/${NAME}/token`;
       const { token } = (await plane.request(tokenPath, { body: { spec: {} } })).body.status;
       const cluster = { server: plane.url, "certificate-authority": plane.caFile };
-      const kubeconfig = await writeKubeconfig(machine.home, { cluster, user: { token }, namespace: NAME });
+      const kubeconfig = await writeKubeconfig(machine.home, { cluster, user: { token }, namespace: NAMESPACE });
       const server = machine.start(`exec node ${main}`, image, { KUBECONFIG: kubeconfig, NODE_ENV: "production" });
       try {
         const [, port] = await server.waitFor(/"url":"[^"]+:(\d+)".*"msg":"listening"/);
@@ -158,7 +159,7 @@ for (const [manager, project] of [
 
 /** Sends a Pod as the API server would, trusting only the CA that the server stored in its Secret. */
 async function review(plane: ControlPlane, port: number, tier: string): Promise<string> {
-  const secret = await plane.request(`/api/v1/namespaces/${NAME}/secrets/${NAME}-tls`);
+  const secret = await plane.request(`/api/v1/namespaces/${NAMESPACE}/secrets/${NAME}-tls`);
   const pod = {
     apiVersion: "v1",
     kind: "Pod",
@@ -169,7 +170,7 @@ async function review(plane: ControlPlane, port: number, tier: string): Promise<
     method: "POST",
     headers: { "content-type": "application/json" },
     ca: Buffer.from(secret.body.data["ca.crt"], "base64"),
-    servername: `${NAME}.${NAME}.svc`,
+    servername: `${NAME}.${NAMESPACE}.svc`,
     agent: false,
   }).end(JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: creates(pod) }));
   const [response] = (await once(call, "response")) as [IncomingMessage];

@@ -15,6 +15,7 @@ import { UsersMachine, writeFiles } from "./users-machine.ts";
 
 const PAGE = "docs/guides/serve.md";
 const NAME = "my-webhook";
+const NAMESPACE = `${NAME}-system`;
 const DENIAL = "host network is not allowed";
 
 const page = toUnreleased(fs.readFileSync(PAGE, "utf8"));
@@ -145,14 +146,14 @@ describe(PAGE, () => {
     });
     const image = join(machine.home, "image");
     const main = await buildImage(machine.repository, image, (line) => machine.sh(line, image));
-    const tokenPath = `/api/v1/namespaces/${NAME}/serviceaccounts/${NAME}/token`;
+    const tokenPath = `/api/v1/namespaces/${NAMESPACE}/serviceaccounts/${NAME}/token`;
     const { token } = (await plane.request(tokenPath, { body: { spec: {} } })).body.status;
     const cluster = { server: plane.url, "certificate-authority": plane.caFile };
-    const kubeconfig = await writeKubeconfig(machine.home, { cluster, user: { token }, namespace: NAME });
+    const kubeconfig = await writeKubeconfig(machine.home, { cluster, user: { token }, namespace: NAMESPACE });
     const check = async (port: string) => {
-      const secret = await plane.request(`/api/v1/namespaces/${NAME}/secrets/${NAME}-tls`);
+      const secret = await plane.request(`/api/v1/namespaces/${NAMESPACE}/secrets/${NAME}-tls`);
       fs.writeFileSync(join(machine.repository, ".gatewright/ca.crt"), secret.body.data["ca.crt"], "base64");
-      const host = `${NAME}.${NAME}.svc`;
+      const host = `${NAME}.${NAMESPACE}.svc`;
       const command = curl(port)
         .replace("127.0.0.1", host)
         .replace("curl", `curl --noproxy '*' --resolve ${host}:${port}:127.0.0.1`);

@@ -699,7 +699,7 @@ describe("Gatewright in a cluster", function () {
 
     await sh(`${installation}`, project);
     expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
-    const logs = "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
+    const logs = "kubectl logs --namespace custom-webhook-system --selector app.kubernetes.io/instance=custom-webhook";
     expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
 
     await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);

@@ -189,7 +189,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
   });
 
   describe("as an image, with a real API server and the RBAC of gatewright manifests", () => {
-    const serviceAccount = "system:serviceaccount:custom-webhook:custom-webhook";
+    const serviceAccount = "system:serviceaccount:custom-webhook-system:custom-webhook";
     let image: PackedProject;
     let plane: ControlPlane;
     let child: ChildProcess;

@@ -29,7 +29,9 @@ describe("gatewright manifests", () => {
     expect(await readFile(join(cwd, "deploy/base/manifests.yaml"), "utf8")).to.equal(out);
     const { err } = await run("-c", MINIMAL_CONFIG, "-o", "kustomize", "--output-dir", "base");
     const files = (await readdir(join(cwd, "base"))).map((name) => `base/${name}`);
-    expect(err.trimEnd().split("\n")).to.have.members(files).and.include("base/kustomization.yaml");
+    expect(err.match(/^base\/.*/gm))
+      .to.have.members(files)
+      .and.include("base/kustomization.yaml");
   });
 
   it("keeps the user's Chart.yaml and other files when it regenerates a Helm chart", async () => {
@@ -46,6 +48,47 @@ describe("gatewright manifests", () => {
     expect(await read("templates/extra.yaml")).to.equal("# mine\n");
     expect(await read("values.yaml")).to.include("image: example.com/a:2");
   });
+
+  for (const [format, file] of [
+    ["yaml", "manifests.yaml"],
+    ["kustomize", "deployment.yaml"],
+    ["kustomize", "kustomization.yaml"],
+    ["helm", "values.yaml"],
+  ] as const) {
+    it(`writes nothing if ${format} would overwrite a user's ${file}, but regenerates its own output`, async () => {
+      const generate = (image: string) =>
+        run("-c", MINIMAL_CONFIG, "--image", image, "-o", format, "--output-dir", ".");
+      await writeFile(join(cwd, file), "mine");
+      const { code, err } = await generate("a:1");
+      expect([code, await readdir(cwd), await readFile(join(cwd, file), "utf8")]).to.deep.equal([1, [file], "mine"]);
+      expect(err).to.include(`would be overwritten: ${file}\n`);
+      await rm(join(cwd, file));
+      // The output can contain an identical copy of the configuration.
+      await writeFile(join(cwd, "gatewright.yaml"), await readFile(MINIMAL_CONFIG));
+      for (const image of ["a:1", "a:2"]) expect(await generate(image)).to.include({ code: 0 });
+    });
+  }
+
+  for (const [format, deployment, label] of [
+    ["yaml", { namespace: "shop-system" }, undefined],
+    ["yaml", { namespace: "platform" }, "platform pod-security.kubernetes.io/enforce=restricted"],
+    ["yaml", { namespace: "platform", hostNetwork: true }, "platform pod-security.kubernetes.io/enforce=privileged"],
+    ["kustomize", {}, "shop-system pod-security.kubernetes.io/enforce=restricted"],
+  ] as const) {
+    it(`${label ? "says how to create" : "includes"} the Namespace in ${format} with ${JSON.stringify(deployment)}`, async () => {
+      const webhooks = { "pods.example.com": { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } };
+      const config = { deployment: { name: "shop", ...deployment }, webhooks };
+      await writeFile(join(cwd, "gatewright.yaml"), JSON.stringify(config));
+      const { err } = await run("--image", "a:1", "-o", format, "--output-dir", "out");
+      const files = await readdir(join(cwd, "out"));
+      const text = (await Promise.all(files.map((file) => readFile(join(cwd, "out", file), "utf8")))).join("");
+      expect(text.includes("kind: Namespace")).to.equal(label === undefined);
+      for (const output of [err, text]) {
+        if (label === undefined) expect(output).not.to.include("kubectl create namespace");
+        else expect(output).to.match(new RegExp(`kubectl create namespace .*dedicated.*label namespace ${label}`, "s"));
+      }
+    });
+  }
 
   it("names the default namespace after deployment.name, unless that is too long", async () => {
     const generate = async (name: string) => {

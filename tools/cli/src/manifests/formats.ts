@@ -1,12 +1,36 @@
+import { getDefaultNamespace } from "../arguments/cluster.ts";
 import type { Files } from "../files/write-files.ts";
 import { readPolicies } from "../policies.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { createKustomizeBase, formatYamlStream } from "./files.ts";
+import type { Installation } from "./installation.ts";
 import { createManifests } from "./manifests.ts";
 import { getConfigMapPrefix } from "./objects/config-map.ts";
+import { getPodSecurityLevel } from "./objects/namespace.ts";
 import type { Plan } from "./plan-installation.ts";
 
 export type Format = "yaml" | "kustomize" | "helm";
+
+/** The file of each format that starts with the plan's heading. */
+export const HEADING_FILES = { yaml: "manifests.yaml", kustomize: "kustomization.yaml", helm: "overview.txt" };
+
+/**
+ * Returns instructions for creating the namespace if a format leaves it out, because it may be somebody else's. That's
+ * the case for any name but the default, and for a kustomize base, whose overlay can rename it.
+ */
+export function describeOmittedNamespace(format: Format, installation: Installation): string | undefined {
+  const { name, namespace, hostNetwork } = installation;
+  // A chart leaves the choice to its value `createNamespace`.
+  if (format === "helm" || (format === "yaml" && namespace === getDefaultNamespace(name))) return undefined;
+  const overlayHint = format === "kustomize" ? " (if an overlay sets another namespace, use that name)" : "";
+  return [
+    `These manifests don't include the Namespace. Unless it exists, create it first${overlayHint}:`,
+    `  kubectl create namespace ${namespace}`,
+    ...(hostNetwork ? ["With hostNetwork, the server's Pods need the Pod Security level privileged."] : []),
+    "Only if the namespace is dedicated to this server, set its Pod Security level:",
+    `  kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=${getPodSecurityLevel(installation)}`,
+  ].join("\n");
+}
 
 /**
  * Returns the files that install a server in a cluster, as plain YAML, a kustomize base or a Helm chart. Plain YAML is
@@ -14,14 +38,22 @@ export type Format = "yaml" | "kustomize" | "helm";
  *
  * @throws CommandError for a Helm chart with plugin files
  */
-export async function render(format: Format, { installation, heading }: Omit<Plan, "warnings">): Promise<Files> {
+export async function render(
+  format: Format,
+  { installation, heading: planHeading }: Omit<Plan, "warnings">,
+): Promise<Files> {
+  const namespaceNote = describeOmittedNamespace(format, installation);
+  // Put the note after the heading's first paragraph, ahead of the long overview.
+  const heading = namespaceNote === undefined ? planHeading : planHeading.replace("\n\n", `\n\n${namespaceNote}\n\n`);
+  const createObjects = (settings: Installation) =>
+    createManifests(settings).filter(({ kind }) => kind !== "Namespace" || namespaceNote === undefined);
   switch (format) {
     case "yaml":
-      return new Map([["manifests.yaml", formatYamlStream(heading, createManifests(installation))]]);
+      return new Map([[HEADING_FILES.yaml, formatYamlStream(heading, createObjects(installation))]]);
     case "kustomize": {
       // kustomize adds its own hash to the name, which also covers the configuration of an overlay.
       const configMapName = getConfigMapPrefix(installation.name);
-      return createKustomizeBase(heading, createManifests({ ...installation, configMapName }));
+      return createKustomizeBase(heading, createObjects({ ...installation, configMapName }));
     }
     case "helm": {
       if (Object.keys(installation.pluginFiles ?? {}).length > 0) {

@@ -47,6 +47,9 @@ const DEPLOYMENT_DEFAULTS = {
 const DEFAULT_GRACE_SECONDS = 10;
 const DEFAULT_DRAIN_SECONDS = 30;
 
+/** The first words of every heading, by which the command recognizes its earlier output. */
+export const HEADING_START = "Created by gatewright manifests";
+
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {
   readonly installation: Installation;
@@ -123,7 +126,7 @@ function getPublishedImage({ text, file }: InspectedConfigFile): string | undefi
 
 function formatHeading(file: string, installation: Installation): string {
   const { isSelfRegistering, name, namespace, networkPolicy, hostNetwork, configText } = installation;
-  const source = `Created by gatewright manifests -c ${shellQuote(file)}. To change the manifests, change that file and run the command again.`;
+  const source = `${HEADING_START} -c ${shellQuote(file)}. To change the manifests, change that file and run the command again.`;
   const registration = isSelfRegistering
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."
     : `These manifests have no webhook configurations. When Deployment ${namespace}/${name} is ready, run:\n  gatewright register -c ${shellQuote(file)}`;

@@ -123,8 +123,13 @@ describe("gatewright register and unregister, with a real API server", () => {
 
     await kubectl("run shop --image=a");
     const { code, err } = await register();
-    expect(err).to.match(/^warning: namespace gatewright-system has other Pods, such as shop\..*volume claims/s);
+    expect(err).to.match(/^warning: namespace gatewright-system has other Pods, such as shop\./);
+    expect(err).to.include("uninstall it first, keeping the Namespace").and.not.include("volume claims");
     expect(code).to.equal(0);
+    await kubectl(
+      "label namespace gatewright-system app.kubernetes.io/name=gatewright app.kubernetes.io/instance=gatewright",
+    );
+    expect((await register()).err).to.include("deletes it, with all of its Pods and volume claims");
 
     // This user can register, but can't list Pods.
     await kubectl(

@@ -1,21 +1,27 @@
 import { type ClusterConnection, type LabelSelector, matchesLabelSelector } from "@gatewright/core";
 import { belongsToInstallation, DEPLOYMENTS, type RegistrationSettings } from "@gatewright/kubernetes/registration";
+import { selectorLabels } from "../manifests/objects/metadata.ts";
 import { listConfigurations } from "../status/read-installation.ts";
 
 /** One page is enough to find a Pod that isn't a webhook server. */
 const MAX_PODS = 100;
 
-/** Returns a warning if uninstalling the server would delete an application's Pods. Returns undefined on any error. */
+/** Returns a warning if an application has Pods in the server's namespace. Returns undefined on any error. */
 export async function findSharedNamespaceWarning(
   connection: ClusterConnection,
   settings: RegistrationSettings,
 ): Promise<string | undefined> {
   const pod = await findOtherPod(connection, settings).catch(() => undefined);
   if (pod === undefined) return undefined;
+  const namespace = await connection.get("v1/namespaces", settings.namespace).catch(() => undefined);
+  const matchLabels = selectorLabels({ name: settings.deployment });
+  const deletionWarning = matchesLabelSelector({ matchLabels }, namespace?.metadata?.labels)
+    ? " Deleting the manifests that labeled this Namespace deletes it, with all of its Pods and volume claims."
+    : "";
   return (
-    `namespace ${settings.namespace} has other Pods, such as ${pod}. Deleting the generated manifests deletes this ` +
-    "namespace, with all of its Pods and volume claims. By default, the webhooks don't review it either.\n" +
-    "Move the server to a dedicated namespace, and keep this Namespace when you uninstall"
+    `namespace ${settings.namespace} has other Pods, such as ${pod}. By default, the webhooks don't review it.` +
+    `${deletionWarning}\nTo move the server, uninstall it first, keeping the Namespace (see docs/deploying.md), and ` +
+    "then install it in a dedicated namespace"
   );
 }
 

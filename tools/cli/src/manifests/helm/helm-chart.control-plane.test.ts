@@ -1,4 +1,6 @@
 import { writeFile } from "node:fs/promises";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useChartRenderer } from "../../../test/chart-renderer.ts";
@@ -143,5 +145,23 @@ describe("Helm chart, rendered by helm", () => {
     expect(error).to.include("additional properties 'replicaCount'");
     expect(error).to.include("/replicas");
     expect(error).to.include("missing property 'image'");
+  });
+});
+
+describe("helm upgrade", () => {
+  const { helm, write } = useChartRenderer();
+
+  it("keeps the ConfigMap of an old ReplicaSet, and leaves the user's mounted ConfigMaps alone", async () => {
+    const plane = await useControlPlane(import.meta.filename);
+    const mine = ["gatewright-config-extra", "gatewright-config-2026010100"];
+    for (const name of mine) await plane.kubectl(["create", "configmap", name]);
+    const first = { ...plainInstallation, volumes: mine.map((name) => ({ configMap: name, path: `/etc/${name}` })) };
+    const second = withConfiguration(first, `${first.configText}# changed\n`);
+    for (const installation of [first, second, second]) {
+      await helm("upgrade", "--install", "hook", write(installation), "--kubeconfig", plane.kubeconfig);
+      await waitUntil(async () => (await plane.kubectl(["get", "replicasets"])).stdout !== "");
+    }
+    const { stdout } = await plane.kubectl(["get", "configmaps", "-o", "jsonpath={.items[*].metadata.name}"]);
+    expect(stdout.split(" ")).to.include.members([...mine, first.configMapName, second.configMapName]);
   });
 });

@@ -26,7 +26,8 @@ export function createNotesTemplate({
     gatewright register ${flags}
     gatewright unregister --config ${file}`,
     ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the configured issuer."]),
-    `Set the Pod Security level of the namespace to ${level}:
+    ...(hostNetwork ? ["With hostNetwork, the server's Pods need the Pod Security level privileged."] : []),
+    `Only if the namespace is dedicated to this server, set its Pod Security level:
 
     kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=${level}`,
   ];

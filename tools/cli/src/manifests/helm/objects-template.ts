@@ -41,7 +41,8 @@ export function createObjectsTemplate(name: string, paths: readonly string[]): s
 {{- end }}
 {{- range (lookup "v1" "ConfigMap" $.Release.Namespace "").items }}
 {{- $name := .metadata.name }}
-{{- if and (hasPrefix "${configMapPrefix}-" $name) (has $name $used) (ne $name $configMapName) }}
+{{- $isInRelease := eq (get (.metadata.annotations | default dict) "meta.helm.sh/release-name") $.Release.Name }}
+{{- if and $isInRelease (regexMatch "^${configMapPrefix}-[0-9a-f]{10}$" $name) (has $name $used) (ne $name $configMapName) }}
 {{- $metadata := merge (dict "name" $name) $object.metadata }}
 ---
 {{ merge (dict "metadata" $metadata "data" .data) $object | toYaml }}

@@ -98,9 +98,9 @@ tolerations: []
 # The Pods' affinity. You don't need anti-affinity, because the replicas are already spread across nodes and zones.
 affinity: {}
 ${configText === undefined ? "" : CONFIG_VALUE}
-# Adds the release's Namespace to the objects. Use this only with helm template, because helm install needs an existing
-# Namespace. With Argo CD, prefer it to the CreateNamespace=true sync option, so that the Namespace is part of the
-# Application. If Argo CD tracks resources by label, uninstalling requires that.
+# Adds the release's Namespace to the objects. Use this only for a dedicated namespace, because it sets the Pod Security
+# level, and uninstalling deletes everything in it. It works with helm template and Argo CD, where it's better than the
+# CreateNamespace=true sync option, but helm install needs an existing Namespace.
 createNamespace: false
 `;
 }
