@@ -286,7 +286,8 @@ describe("namespace-quota: the webhook's namespaceSelector", () => {
       const cluster = createFakeCluster({ objects: [old, cni] });
       await reconcile(plugin({ rules }), { cluster });
       const pipeline = await createPipeline({ webhooks: toWebhooks(selector), cluster, reconcile: false });
-      await pipeline.reconcile().finally(() => pipeline.close());
+      await pipeline.reconcile();
+      await pipeline.close();
       for (const resource of ["v1/resourcequotas", "v1/limitranges"]) {
         const { items } = await cluster.list(resource);
         expect(items.map(({ metadata }) => metadata?.namespace)).to.deep.equal(["old"]);
@@ -334,7 +335,8 @@ describe("namespace-quota: limits that Kubernetes doesn't count", () => {
     const cluster = createFakeCluster({ objects: [old, other, toQuota("old", "1"), toQuota("other", "1")] });
     const log = createRecordingLogger();
     const pipeline = await createPipeline({ webhooks, cluster, log, reconcile: false });
-    await pipeline.reconcile().finally(() => pipeline.close());
+    await pipeline.reconcile();
+    await pipeline.close();
     const lines = log.lines.filter(({ message }) => message.includes("missing or misspelled"));
     expect(lines).to.have.length(1);
     expect(JSON.stringify(lines)).to.include(limit);

@@ -54,6 +54,7 @@ function setUp({
     isCurrent: () => isCacheCurrent,
     isStale: () => !isCacheCurrent,
     isReady: () => isCacheCurrent,
+    isUnserved: () => false,
     wasForbidden: () => false,
     getOutage: () => undefined,
     isSynced: () => true,

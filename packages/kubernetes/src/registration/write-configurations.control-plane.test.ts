@@ -101,10 +101,10 @@ describe("webhook configurations whose caBundles another client applies", () => 
 
   it("lets automatic registration rename a webhook", async () => {
     const { registration } = await installation.start(toEndpoints(["kept", "new"]));
-    await untilRegistered(
-      connection,
-      "the new name",
-      ({ validate }) => getNames(validate) === "gatewright,kept,new",
-    ).finally(() => registration.close());
+    try {
+      await untilRegistered(connection, "the rename", ({ validate }) => getNames(validate) === "gatewright,kept,new");
+    } finally {
+      await registration.close();
+    }
   });
 });

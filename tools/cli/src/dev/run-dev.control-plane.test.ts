@@ -331,7 +331,8 @@ describe("gatewright dev", () => {
       await copyFile(process.execPath, node);
       // While the file is open for writing, `fork` throws instead of emitting an error.
       const writer = await open(node, "a");
-      await save("ETXTBSY").finally(() => writer.close());
+      await save("ETXTBSY");
+      await writer.close();
       await save("1 plugin runs");
       await interrupt(child);
       expect(child.exitCode).to.equal(0);
