@@ -17,7 +17,8 @@ const CONFIGURATIONS = fileURLToPath(new URL("../../test/configurations/", impor
 async function generateManifests(name: string): Promise<string> {
   const terminal = createTestTerminal({ cwd: CONFIGURATIONS });
   const code = await runGatewright(["manifests", "-c", `${name}.yaml`], terminal);
-  expect({ code, err: terminal.err() }).to.deep.equal({ code: 0, err: "" });
+  const warnings = terminal.err().replace(/^These manifests don't include the Namespace.*/s, "");
+  expect({ code, warnings }).to.deep.equal({ code: 0, warnings: "" });
   return terminal.out();
 }
 

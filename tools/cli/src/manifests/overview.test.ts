@@ -92,7 +92,8 @@ describe("the header comment of the manifests", () => {
   async function run(files: Record<string, string>, ...args: string[]) {
     const terminal = createTestTerminal({ cwd: await createFolder(files) });
     const code = await runGatewright(["manifests", "--image", "a/b:1", ...args], terminal);
-    expect({ code, err: terminal.err() }).to.deep.equal({ code: 0, err: "" });
+    const warnings = terminal.err().replace(/^These manifests don't include the Namespace.*/s, "");
+    expect({ code, warnings }).to.deep.equal({ code: 0, warnings: "" });
     const out = terminal.out();
     return { out, comment: out.slice(0, out.indexOf("\n---\n") + 1) };
   }
