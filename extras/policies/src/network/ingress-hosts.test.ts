@@ -20,6 +20,11 @@ PluginTester.run(plugin, {
   allows: [
     creates(ingress("search", "search.example.com")),
     {
+      name: "a second Ingress for a namespace's host, under another namespace's wildcard that predates the policy",
+      cluster: () => createFakeCluster({ objects: [...objects, ingress("search", "*.example.com")] }),
+      request: creates({ ...ingress("shop", "shop.example.com"), metadata: { name: "solver", namespace: "shop" } }),
+    },
+    {
       name: "a host of the same namespace",
       request: creates(ingress("shop", "a.shop.example.com")),
     },

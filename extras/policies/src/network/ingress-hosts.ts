@@ -54,8 +54,11 @@ export default definePlugin({
       if (addedHosts.includes("")) {
         return deny("set a host, otherwise the Ingress receives traffic for all hosts", { field });
       }
-      const findOverlap = createOverlapFinder(addedHosts);
-      for (const { name, namespace: owner, hosts: otherHosts } of await cluster.list(INGRESSES)) {
+      const ingresses = await cluster.list(INGRESSES);
+      // A namespace can reuse its hosts, as cert-manager's solver does, even if an overlap predates the policy.
+      const ownHosts = new Set(ingresses.flatMap((ingress) => (ingress.namespace === namespace ? ingress.hosts : [])));
+      const findOverlap = createOverlapFinder(addedHosts.filter((host) => !ownHosts.has(host)));
+      for (const { name, namespace: owner, hosts: otherHosts } of ingresses) {
         if (owner === namespace) continue;
         const host = findOverlap(otherHosts.filter(isExclusive));
         if (host === undefined) continue;

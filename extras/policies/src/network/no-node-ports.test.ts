@@ -24,6 +24,14 @@ PluginTester.run(plugin, {
   ],
   denies: [
     {
+      name: "another port in a Service that predates the policy",
+      request: updates(
+        nodePort,
+        service({ type: "NodePort", ports: [80, 22].map((port) => ({ name: `p${port}`, port })) }),
+      ),
+      message: /^NodePort is not allowed/,
+    },
+    {
       name: "an update to NodePort",
       request: updates(service({ type: "ClusterIP" }), nodePort),
       field: "spec.type",

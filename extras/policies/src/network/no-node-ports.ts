@@ -1,11 +1,13 @@
-import { type DeepReadonly, definePlugin, hasChanged, type Kinds } from "@gatewright/core";
+import { type DeepReadonly, definePlugin, type Kinds } from "@gatewright/core";
 
 type Service = DeepReadonly<Kinds["v1/services"]>;
 
-function hasForbiddenNodePorts({ spec }: Service, { allowLoadBalancers }: { allowLoadBalancers: boolean }): boolean {
-  if (spec?.type !== "LoadBalancer") return spec?.type === "NodePort";
-  const isAllocated = spec.allocateLoadBalancerNodePorts !== false;
-  return !allowLoadBalancers && (isAllocated || (spec.ports ?? []).some(({ nodePort }) => nodePort));
+function countForbiddenNodePorts({ spec }: Service, { allowLoadBalancers }: { allowLoadBalancers: boolean }): number {
+  const ports = spec?.ports ?? [];
+  const isForbidden = spec?.type === "NodePort" || (spec?.type === "LoadBalancer" && !allowLoadBalancers);
+  if (!isForbidden) return 0;
+  const isAllocated = spec.type === "NodePort" || spec.allocateLoadBalancerNodePorts !== false;
+  return isAllocated ? Math.max(ports.length, 1) : ports.filter(({ nodePort }) => nodePort).length;
 }
 
 export default definePlugin({
@@ -24,11 +26,10 @@ export default definePlugin({
   },
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
-    handle(request, { config, deny }) {
-      const { object } = request;
-      if (!hasForbiddenNodePorts(object, config)) return;
-      // A Service that already had node ports can still be updated.
-      if (!hasChanged(request, (service) => hasForbiddenNodePorts(service, config))) return;
+    handle({ object, oldObject }, { config, deny }) {
+      // A Service that already had node ports can still be updated, as long as it opens no more.
+      const toleratedCount = oldObject === null ? 0 : countForbiddenNodePorts(oldObject, config);
+      if (countForbiddenNodePorts(object, config) <= toleratedCount) return;
       if (object.spec?.type === "NodePort") {
         deny("NodePort is not allowed: use ClusterIP with an Ingress", { field: "spec.type" });
       } else {

@@ -15,10 +15,13 @@ const release = (version: number) => ({
   kind: "Secret",
   metadata: { name: `sh.helm.release.v1.web.v${version}` },
 });
+const hook = (events: string) => ({ ...pod(), metadata: { name: "migrate", annotations: { "helm.sh/hook": events } } });
 const endpoints = { apiVersion: "v1", kind: "Endpoints", metadata: { name: "kubernetes" } };
 
 PluginTester.run(plugin, {
+  acceptedBypasses: { "update metadata.annotations.helm.sh/hook": "The policy only prevents accidental creations." },
   allows: [
+    { name: "the hook of a Helm upgrade", request: creates(hook("pre-install,pre-upgrade")) },
     creates(pod(), { namespace: "shop" }),
     creates(endpoints, { user: "system:apiserver" }),
     creates(event, { serviceAccount: "cert-manager:cert-manager" }),
@@ -30,6 +33,7 @@ PluginTester.run(plugin, {
     },
   ],
   denies: [
+    { name: "the hook of a new Helm release", request: creates(hook("pre-install")), message: /^objects are not/ },
     {
       name: "a new Helm release",
       request: creates(release(1)),

@@ -12,6 +12,8 @@ const EXEMPT_RESOURCES = ["events", "leases", "localsubjectaccessreviews"];
 
 /** Matches the Secret of a Helm upgrade or rollback, but not that of a new installation, which ends with `.v1`. */
 const HELM_UPGRADE = /^sh[.]helm[.]release[.]v1[.].+[.]v([2-9]|[1-9][0-9]+)$/;
+/** Matches the Helm hooks that run for an existing release. Helm creates their objects anew each time. */
+const HELM_HOOK = /\b(?:pre|post)-(?:upgrade|rollback|delete)\b/;
 
 export default definePlugin({
   name: "no-default-namespace",
@@ -26,6 +28,7 @@ export default definePlugin({
       if (object.metadata.ownerReferences?.length) return;
       // Helm stores each revision in a new Secret, so releases that predate the policy need this to be upgraded.
       if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata.name ?? "")) return;
+      if (HELM_HOOK.test(object.metadata.annotations?.["helm.sh/hook"] ?? "")) return;
       deny("objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace");
     },
   },

@@ -1,4 +1,7 @@
-import { creates, PluginTester } from "@gatewright/testing";
+import { definePlugin } from "@gatewright/core";
+import { admit, creates, PluginTester } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
 import { pod } from "../../test/pod.ts";
 import plugin from "./default-resources.ts";
 
@@ -92,4 +95,21 @@ PluginTester.run(plugin, {
       message: "must be a resource such as cpu, memory or example.com/gpu",
     },
   ],
+});
+
+describe("default-resources, after an injector in the same webhook", () => {
+  it("keeps the default request within the sidecar's limit", async () => {
+    const injector = definePlugin({
+      name: "injector",
+      mutate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object: { spec } }) {
+          spec.initContainers ??= [{ name: "agent", image: "agent:1", resources: { limits: { memory: "64Mi" } } }];
+        },
+      },
+    });
+    const defaults = plugin({ namespaces: { "*": { requests: { memory: "128Mi" } } } });
+    const { object } = await admit([injector(), defaults], creates(pod()));
+    expect(object).to.have.nested.property("spec.initContainers[0].resources.requests.memory", "64Mi");
+  });
 });

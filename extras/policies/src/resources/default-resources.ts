@@ -2,6 +2,7 @@ import { definePlugin, findQuantityIssues, matchesGlob, parseQuantity } from "@g
 import { QUANTITIES } from "./schemas.ts";
 
 const countLiterals = (pattern: string) => pattern.replaceAll("*", "").length;
+const exceeds = (a: string | number, b: string | number) => Number(parseQuantity(a)) > Number(parseQuantity(b));
 
 export default definePlugin({
   name: "default-resources",
@@ -47,13 +48,14 @@ export default definePlugin({
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
         const resources = (container.resources ??= {});
         for (const [name, request] of Object.entries(requests)) {
-          (resources.requests ??= {})[name] ??= request;
+          // A sidecar that this webhook has just injected can have a lower limit, and no defaulted request yet.
+          const limit = resources.limits?.[name] ?? request;
+          (resources.requests ??= {})[name] ??= exceeds(request, limit) ? limit : request;
         }
         for (const [name, limit] of Object.entries(limits)) {
           const request = resources.requests?.[name] ?? limit;
           // Raise the default limit to the request, because the API server rejects a limit below it.
-          const exceedsLimit = Number(parseQuantity(request)) > Number(parseQuantity(limit));
-          (resources.limits ??= {})[name] ??= exceedsLimit ? request : limit;
+          (resources.limits ??= {})[name] ??= exceeds(request, limit) ? request : limit;
         }
       }
     },
