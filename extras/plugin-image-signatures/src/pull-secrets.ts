@@ -55,7 +55,8 @@ function listPrefixes(key: string, registries: readonly string[]): string[] {
 
 function readAuth(entry: Auths[string] | undefined): string | undefined {
   const { auth, username, password } = entry ?? {};
-  if (typeof auth === "string" && auth !== "") return auth;
+  // `base64` wraps long lines. The kubelet ignores the line breaks, but an HTTP header can't have any.
+  if (typeof auth === "string" && auth !== "") return auth.replaceAll(/[\r\n]/g, "");
   if (typeof username !== "string" || typeof password !== "string") return undefined;
   return Buffer.from(`${username}:${password}`).toString("base64");
 }
