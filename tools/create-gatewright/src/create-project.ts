@@ -61,6 +61,7 @@ export function createProject(folder: string, options: ProjectOptions): void {
       const file = relative(from, source).replace(/^_/, "");
       let text = rename(readFileSync(source, "utf8"));
       if (file.endsWith(".test.ts")) text = adaptTest(text, resource, crd);
+      if (template === "validate" && basename(file) === "require-team.ts") text = adaptValidator(text, resource);
       if (file.startsWith("samples")) text = adaptSample(text, getResourceKey(resource), crd);
       write(rename(file), text);
     }
@@ -154,6 +155,23 @@ function createInstallationName(folder: string): string {
 export function getVersion(): string {
   const file = new URL("../package.json", import.meta.url);
   return (JSON.parse(readFileSync(file, "utf8")) as { version: string }).version;
+}
+
+/** The objects that Kubernetes creates in each namespace. Without them, no Pod can start there. */
+const BUILT_IN_NAMES: Readonly<Record<string, string>> = {
+  "v1/configmaps": "kube-root-ca.crt",
+  "v1/serviceaccounts": "default",
+};
+
+/** Keeps the sample rule from denying a namespace's built-in object. */
+function adaptValidator(text: string, resource: Resource): string {
+  const name = BUILT_IN_NAMES[getResourceKey(resource)];
+  if (name === undefined) return text;
+  const lines = [
+    "// Kubernetes creates this object in every namespace, and Pods need it.",
+    `if (request.name === "${name}") return;`,
+  ];
+  return text.replace("// Controllers must", (comment) => [...lines, comment].join("\n      "));
 }
 
 /** Adds what `PluginTester` can't derive from the kind: an irregular plural, or the CRD and its required fields. */

@@ -70,6 +70,16 @@ describe("runCreate(args, process)", () => {
     expect(read("plugins/require-team.ts")).to.match(/validate: \{\n +on: \{ "apps\/v1\/deployments": /);
   });
 
+  for (const [resource, name] of [
+    ["v1/configmaps", "kube-root-ca.crt"],
+    ["v1/serviceaccounts", "default"],
+  ] as const) {
+    it(`lets Kubernetes create ${name} in a project for ${resource}`, async () => {
+      await run([folder, "--resource", resource]);
+      expect(read("plugins/require-team.ts")).to.include(`\n      if (request.name === "${name}") return;\n`);
+    });
+  }
+
   it("writes a Dockerfile with the same base images and runtime settings as examples/custom-webhook", async () => {
     await run([folder]);
     // The other lines differ, because only the example has a build step.
