@@ -83,6 +83,13 @@ describe("fix of a finding", () => {
     }
   });
 
+  it("doesn't replace a match condition that also exempts system users", () => {
+    const filter = condition('!request.userInfo.username.startsWith("system:") && !has(object.metadata.labels)');
+    const objects = [validating(webhook({ rules: [rule(["nodes"], ["UPDATE"])], ...filter }))];
+    const finding = inspect(objects).findings.find(({ id }) => id.startsWith("GWD114"));
+    expect(finding?.fix).to.match(/^# Remove the test of labels/);
+  });
+
   it("excludes the requests that a cluster needs to recover, if it sets failurePolicy Fail", () => {
     for (const interceptor of webhooks) {
       const objects = [validating({ ...interceptor, failurePolicy: "Ignore" })];

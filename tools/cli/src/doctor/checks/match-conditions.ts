@@ -73,6 +73,12 @@ export const conditionChecks: readonly Check[] = [
           // Ignore a namespace's name label, which users can't change.
           if (!USER_CONTROLLED_METADATA.test(expression.replaceAll(NAMESPACE_NAME_LABEL_ACCESS, ""))) continue;
           const description = `has the match condition ${name}, which uses labels or annotations that users can set`;
+          // A replacement would drop the expression's other exclusions, which the cluster may need in an outage.
+          if (/\b(?:request|authorizer)\./.test(expression)) {
+            const fix = `# Remove the test of labels or annotations from ${name}, and keep its other tests.`;
+            yield createProblem(interceptor, pointer, description, { fix });
+            continue;
+          }
           const replacement = toNamespaceCondition(condition, getEssentialNamespaces(scenarios));
           const fix = formatConditionsYaml(
             interceptor.matchConditions.map((candidate) => (candidate === condition ? replacement : candidate)),
