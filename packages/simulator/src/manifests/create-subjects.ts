@@ -87,7 +87,8 @@ export function createSubjects(
 ): Subject[] {
   const { objects, given } = options;
   const { deleted = [], unchanged = [] } = options.changes ?? {};
-  const index = indexClusterObjects({ objects: [...deleted, ...unchanged, ...given, ...objects], complete: false });
+  // The manifests' CustomResourceDefinitions come last, because those of a snapshot have no schemas.
+  const index = indexClusterObjects({ objects: [...deleted, ...given, ...unchanged, ...objects], complete: false });
   const ruleResources = new Set(interceptors.flatMap(({ rules }) => rules.flatMap(({ resources }) => resources)));
   const context: SubjectContext = {
     ...options,
@@ -98,6 +99,9 @@ export function createSubjects(
   };
 
   for (const source of given) addGivenObject(source, context);
+  // Create the updates first, or another overlay's unchanged copy of an object would count as its stored version.
+  const updated = [...(options.changes?.old.keys() ?? [])];
+  const updates = new Map(updated.map((source) => [source, createAppliedSubject(source, context)]));
   // The old manifests describe what exists in the cluster, unless `--objects` has the real object.
   for (const source of [...unchanged, ...deleted]) {
     const { object, resource } = resolveWithDefaults(source, context);
@@ -106,7 +110,7 @@ export function createSubjects(
   const subjects = objects.map((source) =>
     getPath(source.object, "kind") === "AdmissionReview"
       ? createRecordedSubject(source, options.userInfo)
-      : createAppliedSubject(source, context),
+      : (updates.get(source) ?? createAppliedSubject(source, context)),
   );
   const deletions = deleted.map((source) => createDeletedSubject(source, context));
   for (const subject of subjects) storeSubject(subject, cluster);
@@ -158,8 +162,7 @@ function createAppliedSubject(source: SourceObject, context: SubjectContext): Su
   const oldManifest = context.changes?.old.get(source);
   const oldObject = stored ?? (oldManifest === undefined ? null : resolveWithDefaults(oldManifest, context).object);
   // Merge before defaulting, so that stored values take precedence over defaults.
-  const merged =
-    stored === undefined ? applied : (mergeIntoStored(stored, applied, oldManifest?.object) as KubernetesObject);
+  const merged = stored === undefined ? applied : applyToStored(stored, applied, oldManifest?.object);
   const request = createRequest({
     operation: oldObject === null ? "CREATE" : "UPDATE",
     resource: splitResourceKey(resource),
@@ -171,6 +174,26 @@ function createAppliedSubject(source: SourceObject, context: SubjectContext): Su
   const issue = findManifestIssue(merged);
   const validationError = issue && createRejection(issue.message, locate(toPointer(issue.field)));
   return { request, resource, validationError, invalidField: issue?.field, listObjects: context.listObjects, locate };
+}
+
+/** Returns the result of `kubectl apply` for an existing object. */
+function applyToStored(
+  stored: KubernetesObject,
+  applied: KubernetesObject,
+  oldManifest = getLastApplied(stored),
+): KubernetesObject {
+  // kubectl always sends annotations, because it adds its own. So those of other clients stay.
+  const metadata = { ...(stored.metadata?.annotations && { annotations: {} }), ...applied.metadata };
+  return mergeIntoStored(stored, { ...applied, metadata }, oldManifest) as KubernetesObject;
+}
+
+/** Returns the manifest that `kubectl apply` has recorded in an object, by which it knows what to remove. */
+function getLastApplied({ metadata }: KubernetesObject): unknown {
+  try {
+    return JSON.parse(metadata?.annotations?.["kubectl.kubernetes.io/last-applied-configuration"] ?? "{}");
+  } catch {
+    return undefined;
+  }
 }
 
 function createDeletedSubject(source: SourceObject, context: SubjectContext): Subject {
@@ -268,9 +291,11 @@ function mergeIntoStored(stored: unknown, applied: unknown, oldManifest: unknown
   // Lists are replaced, but elements with the same name, such as containers, are merged.
   if (Array.isArray(stored) && Array.isArray(applied)) {
     return applied.map((item) => {
-      const name = getPath(item, "name");
-      const findByName = (list: unknown) => asArray(list).find((candidate) => getPath(candidate, "name") === name);
-      return name === undefined ? item : mergeIntoStored(findByName(stored), item, findByName(oldManifest));
+      // A container can mount one volume several times, so Kubernetes identifies a mount by its path.
+      const key = getPath(item, "mountPath") === undefined ? "name" : "mountPath";
+      const id = getPath(item, key);
+      const findIn = (list: unknown) => asArray(list).find((candidate) => getPath(candidate, key) === id);
+      return id === undefined ? item : mergeIntoStored(findIn(stored), item, findIn(oldManifest));
     });
   }
   if (!isRecord(stored) || !isRecord(applied)) return applied;

@@ -120,7 +120,7 @@ function findChanges(
     if (name === undefined) return JSON.stringify(object);
     // Ignore the version, so that `apps/v1beta1` and `apps/v1` identify the same object.
     const group = asString(getPath(object, "apiVersion"))?.replace(/\/?[^/]*$/, "");
-    const objectNamespace = getPath(object, "metadata", "namespace") ?? namespace;
+    const objectNamespace = getPath(object, "metadata", "namespace") || namespace;
     return JSON.stringify([group, getPath(object, "kind"), objectNamespace, name]);
   };
   const unpairedOld = Map.groupBy(old, getId);

@@ -1,5 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { Enforcement, Logger } from "@gatewright/core";
+import { NAME_LABEL } from "@gatewright/core/k8s";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { createRequestReview, indexClusterObjects, parseInterceptors, type RequestReview } from "@gatewright/simulator";
 import { createGivenCluster, type GivenCluster } from "@gatewright/simulator/cluster";
@@ -61,15 +62,21 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
   const objectsUnderReview = subjects
     .filter(({ resource }) => resource !== undefined)
     .map(({ request }) => ({ object: request.object }));
+  const knownObjects = indexClusterObjects({
+    objects: [...unchanged, ...deleted, ...given, ...objectsUnderReview],
+    complete: newCluster,
+  });
+  /** The labels of the reviewed Namespaces, with those that mutators have added. */
+  const mutatedLabels = new Map<string, Readonly<Record<string, string>>>();
   try {
     const review = createRequestReview({
       reviewers: [...(pipeline?.reviewers.values() ?? [])],
       interceptors,
       conversions: config.options.conversions,
-      objects: indexClusterObjects({
-        objects: [...unchanged, ...deleted, ...given, ...objectsUnderReview],
-        complete: newCluster,
-      }),
+      objects: {
+        ...knownObjects,
+        getNamespaceLabels: (name) => mutatedLabels.get(name) ?? knownObjects.getNamespaceLabels(name),
+      },
     });
     const reviewObject = async (subject: Subject): Promise<ObjectReview> => {
       const { request, validationError } = subject;
@@ -78,6 +85,9 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
         return toObjectReview(subject, unreviewed, [validationError], options);
       }
       const result = await reviewSubject(subject, review, cluster);
+      if (subject.resource === "v1/namespaces" && request.name !== undefined && result.object !== null) {
+        mutatedLabels.set(request.name, { ...result.object.metadata?.labels, [NAME_LABEL]: request.name });
+      }
       const messages = listMessages(subject, result, plugins, cluster);
       const skippedWebhooks = listSkippedWebhooks(result.pods === undefined ? [result] : [result, result.pods]);
       return {
@@ -154,8 +164,8 @@ function listMessages(
   if (pods === undefined) return messages;
   const placeInPod = (field: string) => locate(toPointer(`${pods.path}.${field}`));
   const podMessages = toPodMessages(pods.calls, placeInPod, pods.missing);
-  // If a plugin has already reported on the workload, add only its changes to the Pods.
-  const reported = new Set(messages.map(({ plugin }) => plugin));
+  // If a plugin has already reported a problem of the workload, add only its changes to the Pods.
+  const reported = new Set(messages.filter(({ kind }) => kind !== "change").map(({ plugin }) => plugin));
   return [...messages, ...podMessages.filter(({ kind, plugin }) => kind === "change" || !reported.has(plugin))];
 }
 

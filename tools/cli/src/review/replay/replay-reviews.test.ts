@@ -300,6 +300,17 @@ other changes: 1 request
     }
   });
 
+  it("reports an unknown result if a webhook starts to enforce a plugin that reads a redacted value", async () => {
+    // The placeholder of a redacted value has this prefix, but the real password doesn't.
+    const config = { password: "(" };
+    const webhook = { enforcement: "warn", plugins: [{ plugin: "./password.mjs", config }] };
+    await folder.write("password.mjs", CHECKS.replace("object.metadata.labels = { team: config.team };", ""));
+    const old = await folder.write("old.yaml", JSON.stringify({ webhooks: { "a.example.com": webhook } }));
+    await writeConfig("new.yaml", config, "./password.mjs");
+    await record(old, [deployRequest("web", "test", 1)]);
+    expect(await replayJson("-c", "new.yaml", "--against", "old.yaml")).to.include({ unknown: 1 });
+  });
+
   it("reports an unknown result if a plugin reads a redacted value, unless another plugin denies", async () => {
     const old = await writeConfig("old.yaml", { password: "open" }, "./checks.mjs");
     await writeConfig("new.yaml", { password: "close" }, "./checks.mjs");

@@ -158,10 +158,17 @@ async function compareWithRecording(request: RecordedRequest, policy: ReplayedPo
   return difference !== undefined && request.isIncomplete ? INCOMPLETE_RECORDING : difference;
 }
 
-/** Returns the settings of a plugin in all webhooks. */
+/** Returns the settings of a plugin in all webhooks, including those that it inherits. */
 function getEntries({ options }: InspectedConfigFile, name: string): PluginEntry[] {
   return Object.values(options.webhooks)
-    .flatMap(({ plugins }) => plugins.map(toPluginEntry))
+    .flatMap(({ plugins, enforcement = "enforce", podTemplates = "off", exceptions = [] }) =>
+      plugins.map(toPluginEntry).map((entry) => ({
+        enforcement,
+        podTemplates,
+        ...entry,
+        exceptions: [...exceptions, ...(entry.exceptions ?? [])],
+      })),
+    )
     .filter(({ plugin }) => plugin.name === name);
 }
 

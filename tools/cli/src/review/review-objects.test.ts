@@ -1,0 +1,117 @@
+import type { ReviewReport } from "@gatewright/simulator/manifests";
+import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+
+const PLUGINS = {
+  /** Warns with the object and the old object that it receives. */
+  "echo.mjs": `validate: {
+    on: { "*/*/*": ["*"] },
+    handle: ({ object, oldObject }, { warn }) => warn(JSON.stringify({ object, oldObject })),
+  }`,
+  "strict.mjs": `mutate: {
+    on: { "v1/namespaces": ["CREATE"], "apps/v1/deployments": ["CREATE"] },
+    handle: ({ object }) => void ((object.metadata.labels ??= {}).policy = "strict"),
+  },
+  validate: { on: { "v1/pods": ["CREATE"] }, handle: (_, { deny }) => deny("no Pods") }`,
+};
+const echo = { plugins: [{ plugin: "./echo.mjs" }] };
+const strict = { plugins: [{ plugin: "./strict.mjs" }] };
+
+const configMap = (metadata: object, data = {}) => ({
+  apiVersion: "v1",
+  kind: "ConfigMap",
+  metadata: { name: "a", ...metadata },
+  data,
+});
+const deployment = (...volumeMounts: object[]) => ({
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "a" },
+  spec: { template: { spec: { containers: [{ name: "a", image: "a", volumeMounts }] } } },
+});
+
+describe("gatewright review, with objects that depend on others", () => {
+  const createFolder = useConfigFolders();
+
+  /** Reviews `objects`, and returns the messages about the last one that has changed. */
+  async function review(
+    objects: object[],
+    flags: Record<string, object[]>,
+    webhooks: object = { "a.example.com": echo },
+  ) {
+    const files: Record<string, string> = { "gatewright.yaml": JSON.stringify({ webhooks }) };
+    for (const [file, hooks] of Object.entries(PLUGINS)) {
+      files[file] = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+        export default definePlugin({ name: "${file.replace(".mjs", "")}", ${hooks} });`;
+    }
+    for (const [name, items] of Object.entries({ new: objects, ...flags })) {
+      files[`${name}.yaml`] = items.map((item) => JSON.stringify(item)).join("\n---\n");
+    }
+    const terminal = createTestTerminal({ cwd: await createFolder(files) });
+    const args = Object.keys(flags).flatMap((flag) => [`--${flag}`, `${flag}.yaml`]);
+    await runGatewright(["review", "new.yaml", ...args, "-o", "json"], terminal);
+    const report = JSON.parse(terminal.out() || expect.fail(terminal.err())) as ReviewReport;
+    return report.objects.at(-1)?.messages.map(({ message }) => message) ?? [];
+  }
+  const getReceived = async (...args: Parameters<typeof review>) => JSON.parse((await review(...args))[0] ?? "{}");
+
+  it("removes what the last kubectl apply has set, and keeps other clients' fields", async () => {
+    const lastApplied = JSON.stringify(configMap({ annotations: {}, labels: { team: "a", app: "a" } }));
+    const annotations = { "kubectl.kubernetes.io/last-applied-configuration": lastApplied, other: "1" };
+    const stored = configMap({ annotations, labels: { team: "a", app: "a", other: "1" } });
+    const { object } = await getReceived([configMap({ labels: { app: "a" } })], { objects: [stored] });
+    expect(object.metadata).to.deep.include({ annotations, labels: { app: "a", other: "1" } });
+  });
+
+  it("doesn't merge two mounts of one volume", async () => {
+    const readOnly = { name: "host", mountPath: "/a", readOnly: true };
+    const mounts = [readOnly, { name: "host", mountPath: "/b" }];
+    const { object } = await getReceived([deployment(...mounts)], { objects: [deployment(readOnly)] });
+    expect(object.spec.template.spec.containers[0].volumeMounts).to.deep.equal(mounts);
+  });
+
+  it("takes defaults from an unchanged CRD, although a snapshot has it without a schema", async () => {
+    const crd = (schema?: object) => ({
+      apiVersion: "apiextensions.k8s.io/v1",
+      kind: "CustomResourceDefinition",
+      metadata: { name: "widgets.example.com" },
+      spec: {
+        group: "example.com",
+        scope: "Cluster",
+        names: { kind: "Widget", plural: "widgets" },
+        versions: [{ name: "v1", served: true, storage: true, schema }],
+      },
+    });
+    const full = crd({ openAPIV3Schema: { type: "object", properties: { size: { type: "integer", default: 1 } } } });
+    const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "a" } };
+    expect((await getReceived([full, widget], { old: [full], objects: [crd()] })).object).to.include({ size: 1 });
+  });
+
+  it("compares an object with its old version, and not with another overlay's copy", async () => {
+    const withSizes = (...sizes: string[]) => sizes.map((size) => configMap({}, { size }));
+    const { oldObject } = await getReceived(withSizes("10", "50"), { old: withSizes("10", "100") });
+    expect(oldObject.data).to.deep.equal({ size: "100" });
+  });
+
+  it("doesn't take the removal of an empty namespace for a deletion", async () => {
+    expect((await getReceived([configMap({})], { old: [configMap({ namespace: "" })] })).object).not.to.equal(null);
+  });
+
+  it("matches a namespaceSelector against the labels that a mutator adds to a Namespace", async () => {
+    const selecting = { ...echo, namespaceSelector: { matchLabels: { policy: "strict" } } };
+    const objects = [
+      { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } },
+      configMap({ namespace: "shop" }),
+    ];
+    expect(await review(objects, {}, { "a.example.com": strict, "b.example.com": selecting })).to.have.length(1);
+  });
+
+  it("warns about denied Pods although the same plugin changes their workload", async () => {
+    expect(await review([deployment()], {}, { "a.example.com": strict })).to.include(
+      "the Pods will be denied: no Pods",
+    );
+  });
+});
