@@ -183,6 +183,19 @@ describe("the readiness of a reflector whose resource breaks", () => {
     }
   }
 
+  it("doesn't take one error before a slow first list for a broken resource", () =>
+    withReflector(
+      async ({ cluster, clock, reflector }) => {
+        cluster.listed = "hang";
+        for (const milliseconds of [0, SECOND, 20 * SECOND]) {
+          await clock.advance(milliseconds);
+          expect([reflector.isUnserved(), reflector.getOutage()]).to.deep.equal([false, undefined]);
+        }
+      },
+      (cluster) => (cluster.listed = failure(500)),
+      { isThirdParty: true },
+    ));
+
   it("stays ready if only the watch of a custom resource fails, but not in a later partition", () =>
     withReflector(
       async (fixture) => {

@@ -29,7 +29,7 @@ export interface Reflector {
    * `isUnserved` is true.
    */
   isReady(): boolean;
-  /** Returns whether the API server last responded with 404, 429 or 5xx for a required third-party resource. */
+  /** Returns whether the API server keeps responding with 404, 429 or 5xx for a required third-party resource. */
   isUnserved(): boolean;
   /** Returns whether the API server has responded with 403 since the last healthy watch. */
   wasForbidden(): boolean;
@@ -165,9 +165,11 @@ class ListWatchLoop {
   }
 
   isUnserved(): boolean {
-    const { isThirdParty = false, optional } = this.#options;
+    const { isThirdParty = false, optional, clock } = this.#options;
     // A failed watch counts too: without its conversion webhook, a list still succeeds if its objects don't need it.
-    const { status } = this.#failures;
+    const { status, count } = this.#failures;
+    // At startup, wait until the fault has lasted, or one transient error would make a replica ready without its cache.
+    if (!this.#hasWatched && (count < 2 || clock.now() <= this.#startedAt + STALE_AFTER_MS)) return false;
     return isThirdParty && !optional && (status === 404 || status === 429 || status >= 500);
   }
 
@@ -176,7 +178,8 @@ class ListWatchLoop {
   }
 
   getOutage(): Error | undefined {
-    return this.freshness.isStale() ? toOutageError(this.#options, this.#listError) : undefined;
+    const isDown = this.freshness.isStale() && (this.#options.optional || this.isUnserved());
+    return isDown ? toOutageError(this.#options, this.#listError) : undefined;
   }
 
   async #listAndWatch(): Promise<void> {
