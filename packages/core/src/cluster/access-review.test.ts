@@ -12,6 +12,7 @@ describe("toAccessReviewSpec(argument, requester)", () => {
       ...["v1/namespaces", "v1/pods", "apps/v1/deployments"].map((owner) => `${owner}/finalizers`),
       "v1/users",
       "v1/groups",
+      "authentication.k8s.io/v1/serviceaccounts",
       "authentication.k8s.io/v1/uids",
       "authentication.k8s.io/v1/userextras/scopes",
       "certificates.k8s.io/v1/signers",

@@ -41,12 +41,17 @@ export type AccessSubject = { readonly serviceAccount: string; readonly namespac
 
 const SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
-/**
- * Subresources that exist only in RBAC rules, and can look like typos of served ones. The kubelet checks those of Nodes
- * (pkg/kubelet/server/auth.go), and OwnerReferencesPermissionEnforcement checks `finalizers`.
- */
-const RBAC_ONLY_KEY =
-  /^v1\/(?:nodes\/(?:checkpoint|configz|healthz|log|metrics|pods|spec|stats|statusz)|namespaces\/finalizers)$/;
+/** Resources that exist only in RBAC rules, and can look like typos of served ones. */
+const RBAC_ONLY_KEYS = [
+  // The kubelet's API (pkg/kubelet/server/auth.go).
+  ...["checkpoint", "configz", "healthz", "log", "metrics", "pods", "spec", "stats"].map((name) => `v1/nodes/${name}`),
+  "v1/nodes/statusz",
+  // The admission plugin OwnerReferencesPermissionEnforcement.
+  "v1/namespaces/finalizers",
+  // Constrained impersonation.
+  "authentication.k8s.io/v1/nodes",
+  "authentication.k8s.io/v1/serviceaccounts",
+];
 
 /**
  * Converts the argument of `context.can` to the `spec` of a SubjectAccessReview.
@@ -76,7 +81,7 @@ function toResourceAttributes({ verb, resource, namespace, name, ...otherFields 
     );
   }
   const key = typeof resource === "string" ? resource : undefined;
-  const corrected = key === undefined || RBAC_ONLY_KEY.test(key) ? key : correctResourceKey(key);
+  const corrected = key === undefined || RBAC_ONLY_KEYS.includes(key) ? key : correctResourceKey(key);
   // Accept only an exact key. A correction is just a suggestion for the error message.
   const parts = corrected === resource ? parseResourceKey(corrected ?? "") : undefined;
   if (parts === undefined || !isVerb(verb)) {
