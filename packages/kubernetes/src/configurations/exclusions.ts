@@ -218,11 +218,13 @@ function excludeApiServer({ rules }: WebhookEndpoint): MatchCondition[] {
 /** Returns the match condition that excludes the requests of exempt users, unless another hook needs the request. */
 function excludeExemptUsers(exempt: WebhookEndpoint["exempt"] = []): MatchCondition[] {
   if (exempt.length === 0) return [];
-  const expression = exempt
-    .map(({ usernames, except }) =>
-      celAny([`!(${celFieldIn("userInfo.username", usernames)})`, ...except.map(celMatchesRule)]),
-    )
-    .join(" && ");
+  // Write the rules from which nobody is exempt only once, because CEL limits the size of an expression.
+  const sharedRules = exempt[0]?.except.filter((rule) => exempt.every(({ except }) => except.includes(rule))) ?? [];
+  const groups = exempt.map(({ usernames, except }) => {
+    const ownRules = except.filter((rule) => !sharedRules.includes(rule));
+    return celAny([`!(${celFieldIn("userInfo.username", usernames)})`, ...ownRules.map(celMatchesRule)]);
+  });
+  const expression = celAny([groups.join(" && "), ...sharedRules.map(celMatchesRule)]);
   return [{ name: "gatewright-not-exempt-users", expression }];
 }
 

@@ -54,9 +54,9 @@ async function loadRecipe(name: string, requests: string[], config?: object): Pr
   return { plugin: recipe.default(config), needs: (user) => (user === "jane" ? requests : []) };
 }
 
-function withoutExemptions(hook: object, requests: string[]): Expectation {
+function custom(hook: object, requests: string[], name = "custom"): Expectation {
   const validate = { on: { "v1/pods": ["CREATE"] }, ...hook, handle() {} } as const;
-  return { plugin: definePlugin({ name: "custom", validate })(), needs: () => requests };
+  return { plugin: definePlugin({ name, validate })(), needs: () => requests };
 }
 
 const tenancy: Expectation = {
@@ -89,26 +89,30 @@ const WEBHOOKS: Record<string, readonly Expectation[]> = {
   "tenancy and replica-quota": [tenancy, replicas],
   "the recipes and required-labels": [...recipes, labels],
   "all plugins that exempt users": [templates, replicas, quota, tenancy, ...recipes],
-  "tenancy and a hook for all deletions": [
-    tenancy,
-    withoutExemptions({ on: { "*/*/*": ["DELETE"] } }, ["podDeletion"]),
+  "ten hooks that exempt different users, and sixty other resources": [
+    labels,
+    ...Array.from({ length: 70 }, (_, index) => {
+      const on = { [`group-${index}.example.com/v1/widgets`]: ["CREATE", "UPDATE"] };
+      return custom({ on, exemptUsernames: index < 10 ? [`robot-${index}`] : [] }, [], `custom-${index}`);
+    }),
   ],
+  "tenancy and a hook for all deletions": [tenancy, custom({ on: { "*/*/*": ["DELETE"] } }, ["podDeletion"])],
   "tenancy and a hook for all subresources of Pods": [
     tenancy,
-    withoutExemptions({ on: { "v1/pods/*": ["*"] } }, ["pod", "podStatus", "podDeletion"]),
+    custom({ on: { "v1/pods/*": ["*"] } }, ["pod", "podStatus", "podDeletion"]),
   ],
-  "tenancy and a hook for a whole group": [tenancy, withoutExemptions({ on: { "apps/*/*": ["*"] } }, ["deployment"])],
+  "tenancy and a hook for a whole group": [tenancy, custom({ on: { "apps/*/*": ["*"] } }, ["deployment"])],
   "quota and a hook for Events in their other group": [
     quota,
-    withoutExemptions({ on: { "events.k8s.io/v1/events": ["CREATE"] } }, ["event"]),
+    custom({ on: { "events.k8s.io/v1/events": ["CREATE"] } }, ["event"]),
   ],
   "required-labels and a hook for cluster-scoped resources": [
     labels,
-    withoutExemptions({ on: { "*/*/*": ["CREATE"] }, scope: "Cluster" }, ["namespace"]),
+    custom({ on: { "*/*/*": ["CREATE"] }, scope: "Cluster" }, ["namespace"]),
   ],
   "the recipes and a hook for namespaced resources": [
     ...recipes,
-    withoutExemptions({ on: { "v1/*": ["CREATE"] }, scope: "Namespaced" }, ["configMap", "event", "pod"]),
+    custom({ on: { "v1/*": ["CREATE"] }, scope: "Namespaced" }, ["configMap", "event", "pod"]),
   ],
 };
 
