@@ -1,4 +1,6 @@
-import { createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
+import { admit, createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
 import plugin from "./ingress-hosts.ts";
 
 const namespaces = ["shop", "search"].map((name) => ({
@@ -19,11 +21,6 @@ PluginTester.run(plugin, {
   cluster: () => createFakeCluster({ objects }),
   allows: [
     creates(ingress("search", "search.example.com")),
-    {
-      name: "a second Ingress for a namespace's host, under another namespace's wildcard that predates the policy",
-      cluster: () => createFakeCluster({ objects: [...objects, ingress("search", "*.example.com")] }),
-      request: creates({ ...ingress("shop", "shop.example.com"), metadata: { name: "solver", namespace: "shop" } }),
-    },
     {
       name: "a host of the same namespace",
       request: creates(ingress("shop", "a.shop.example.com")),
@@ -81,4 +78,19 @@ PluginTester.run(plugin, {
     pointer: "/sharedHosts/0",
     message: "must be a host",
   })),
+});
+
+describe("ingress-hosts, with an overlap that predates the policy", () => {
+  const cluster = () => createFakeCluster({ objects: [...objects, ingress("search", "*.example.com")] });
+  const ownerReferences = [{ apiVersion: "acme.cert-manager.io/v1", kind: "Challenge", name: "shop", uid: "1" }];
+  const isAllowed = async (metadata: object) =>
+    (await admit([plugin()], creates({ ...ingress("shop", "shop.example.com"), metadata }), { cluster })).allowed;
+
+  it("lets only a controller's additional Ingress reuse a host of its own namespace", async () => {
+    expect(await isAllowed({ name: "solver", namespace: "shop", ownerReferences })).to.equal(true);
+    expect(await isAllowed({ name: "solver", namespace: "search", ownerReferences })).to.equal(false);
+    // `gatewright review --cluster` sends existing Ingresses as new ones.
+    expect(await isAllowed({ name: "web", namespace: "shop", ownerReferences })).to.equal(false);
+    expect(await isAllowed({ name: "api", namespace: "shop" })).to.equal(false);
+  });
 });

@@ -55,8 +55,12 @@ export default definePlugin({
         return deny("set a host, otherwise the Ingress receives traffic for all hosts", { field });
       }
       const ingresses = await cluster.list(INGRESSES);
-      // A namespace can reuse its hosts, as cert-manager's solver does, even if an overlap predates the policy.
-      const ownHosts = new Set(ingresses.flatMap((ingress) => (ingress.namespace === namespace ? ingress.hosts : [])));
+      // A controller's Ingress, such as cert-manager's solver, can reuse a host of its namespace despite an overlap that
+      // predates the policy. Other Ingresses can't, so that `gatewright review` still reports the overlap.
+      const siblings = object.metadata.ownerReferences?.length
+        ? ingresses.filter((ingress) => ingress.namespace === namespace && ingress.name !== object.metadata.name)
+        : [];
+      const ownHosts = new Set(siblings.flatMap((ingress) => ingress.hosts));
       const findOverlap = createOverlapFinder(addedHosts.filter((host) => !ownHosts.has(host)));
       for (const { name, namespace: owner, hosts: otherHosts } of ingresses) {
         if (owner === namespace) continue;

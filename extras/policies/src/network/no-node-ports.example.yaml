@@ -2,6 +2,8 @@ note: |
   A LoadBalancer Service also opens node ports, even if no load balancer is provisioned for it. With
   `externalTrafficPolicy: Local`, it always has a node port for health checks. To restrict these Services, use
   [load-balancer-classes](load-balancer-classes.md).
+
+  A Service that predates the policy can be updated, as long as its number of node ports doesn't grow.
 allowed:
   - apiVersion: v1
     kind: Service

@@ -19,7 +19,10 @@ const hook = (events: string) => ({ ...pod(), metadata: { name: "migrate", annot
 const endpoints = { apiVersion: "v1", kind: "Endpoints", metadata: { name: "kubernetes" } };
 
 PluginTester.run(plugin, {
-  acceptedBypasses: { "update metadata.annotations.helm.sh/hook": "The policy only prevents accidental creations." },
+  acceptedBypasses: {
+    "update metadata.annotations.helm.sh/hook": "The policy only prevents accidental creations.",
+    "status metadata.annotations": "The policy only prevents accidental creations.",
+  },
   allows: [
     { name: "the hook of a Helm upgrade", request: creates(hook("pre-install,pre-upgrade")) },
     creates(pod(), { namespace: "shop" }),
