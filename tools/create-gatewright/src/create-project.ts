@@ -61,7 +61,7 @@ export function createProject(folder: string, options: ProjectOptions): void {
       const file = relative(from, source).replace(/^_/, "");
       let text = rename(readFileSync(source, "utf8"));
       if (file.endsWith(".test.ts")) text = adaptTest(text, resource, crd);
-      if (template === "validate" && basename(file) === "require-team.ts") text = adaptValidator(text, resource);
+      if (basename(file) === "require-team.ts") text = adaptValidator(text, resource);
       if (file.startsWith("samples")) text = adaptSample(text, getResourceKey(resource), crd);
       write(rename(file), text);
     }

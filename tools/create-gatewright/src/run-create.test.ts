@@ -70,12 +70,12 @@ describe("runCreate(args, process)", () => {
     expect(read("plugins/require-team.ts")).to.match(/validate: \{\n +on: \{ "apps\/v1\/deployments": /);
   });
 
-  for (const [resource, name] of [
-    ["v1/configmaps", "kube-root-ca.crt"],
-    ["v1/serviceaccounts", "default"],
+  for (const [resource, name, template] of [
+    ["v1/configmaps", "kube-root-ca.crt", "validate"],
+    ["v1/serviceaccounts", "default", "package"],
   ] as const) {
     it(`lets Kubernetes create ${name} in a project for ${resource}`, async () => {
-      await run([folder, "--resource", resource]);
+      await run([folder, "--resource", resource, "--template", template]);
       expect(read("plugins/require-team.ts")).to.include(`\n      if (request.name === "${name}") return;\n`);
     });
   }

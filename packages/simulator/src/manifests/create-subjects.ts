@@ -183,8 +183,11 @@ function applyToStored(
   oldManifest = getLastApplied(stored),
 ): KubernetesObject {
   // kubectl always sends annotations, because it adds its own. So those of other clients stay.
-  const metadata = { ...(stored.metadata?.annotations && { annotations: {} }), ...applied.metadata };
-  return mergeIntoStored(stored, { ...applied, metadata }, oldManifest) as KubernetesObject;
+  const annotations = applied.metadata?.annotations ?? (stored.metadata?.annotations && {});
+  const metadata = { ...applied.metadata, ...(annotations && { annotations }) };
+  // Generated manifests often have `creationTimestamp: null`, which must not count as a removed field.
+  const old = withoutSystemFields(asObject(oldManifest) as unknown as KubernetesObject);
+  return mergeIntoStored(stored, { ...applied, metadata }, old) as KubernetesObject;
 }
 
 /** Returns the manifest that `kubectl apply` has recorded in an object, by which it knows what to remove. */

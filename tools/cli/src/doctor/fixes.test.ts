@@ -83,11 +83,12 @@ describe("fix of a finding", () => {
     }
   });
 
-  it("doesn't replace a match condition that also exempts system users", () => {
-    const filter = condition('!request.userInfo.username.startsWith("system:") && !has(object.metadata.labels)');
-    const objects = [validating(webhook({ rules: [rule(["nodes"], ["UPDATE"])], ...filter }))];
-    const finding = inspect(objects).findings.find(({ id }) => id.startsWith("GWD114"));
-    expect(finding?.fix).to.match(/^# Remove the test of labels/);
+  it("doesn't replace a match condition that has other exclusions too", () => {
+    for (const test of ['!request.userInfo.username.startsWith("system:")', 'object.metadata.namespace != "cni"']) {
+      const objects = [validating(webhook(condition(`${test} && !has(object.metadata.labels)`)))];
+      const finding = inspect(objects).findings.find(({ id }) => id.startsWith("GWD114"));
+      expect(finding?.fix).to.match(/^# Remove the test of labels/);
+    }
   });
 
   it("excludes the requests that a cluster needs to recover, if it sets failurePolicy Fail", () => {

@@ -59,11 +59,14 @@ describe("gatewright review, with objects that depend on others", () => {
   const getReceived = async (...args: Parameters<typeof review>) => JSON.parse((await review(...args))[0] ?? "{}");
 
   it("removes what the last kubectl apply has set, and keeps other clients' fields", async () => {
-    const lastApplied = JSON.stringify(configMap({ annotations: {}, labels: { team: "a", app: "a" } }));
+    const lastApplied = JSON.stringify(
+      configMap({ creationTimestamp: null, annotations: {}, labels: { team: "a", app: "a" } }),
+    );
     const annotations = { "kubectl.kubernetes.io/last-applied-configuration": lastApplied, other: "1" };
-    const stored = configMap({ annotations, labels: { team: "a", app: "a", other: "1" } });
+    const creationTimestamp = "2026-01-01T00:00:00Z";
+    const stored = configMap({ creationTimestamp, annotations, labels: { team: "a", app: "a", other: "1" } });
     const { object } = await getReceived([configMap({ labels: { app: "a" } })], { objects: [stored] });
-    expect(object.metadata).to.deep.include({ annotations, labels: { app: "a", other: "1" } });
+    expect(object.metadata).to.deep.include({ creationTimestamp, annotations, labels: { app: "a", other: "1" } });
   });
 
   it("doesn't merge two mounts of one volume", async () => {

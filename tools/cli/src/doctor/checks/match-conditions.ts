@@ -74,7 +74,7 @@ export const conditionChecks: readonly Check[] = [
           if (!USER_CONTROLLED_METADATA.test(expression.replaceAll(NAMESPACE_NAME_LABEL_ACCESS, ""))) continue;
           const description = `has the match condition ${name}, which uses labels or annotations that users can set`;
           // A replacement would drop the expression's other exclusions, which the cluster may need in an outage.
-          if (/\b(?:request|authorizer)\./.test(expression)) {
+          if (/\b(?:request|authorizer)\.|\.(?:name|namespace|spec)\b/.test(expression)) {
             const fix = `# Remove the test of labels or annotations from ${name}, and keep its other tests.`;
             yield createProblem(interceptor, pointer, description, { fix });
             continue;

@@ -158,16 +158,11 @@ async function compareWithRecording(request: RecordedRequest, policy: ReplayedPo
   return difference !== undefined && request.isIncomplete ? INCOMPLETE_RECORDING : difference;
 }
 
-/** Returns the settings of a plugin in all webhooks, including those that it inherits. */
+/** Returns the settings of a plugin in all webhooks, including the `enforcement` that it inherits. */
 function getEntries({ options }: InspectedConfigFile, name: string): PluginEntry[] {
   return Object.values(options.webhooks)
-    .flatMap(({ plugins, enforcement = "enforce", podTemplates = "off", exceptions = [] }) =>
-      plugins.map(toPluginEntry).map((entry) => ({
-        enforcement,
-        podTemplates,
-        ...entry,
-        exceptions: [...exceptions, ...(entry.exceptions ?? [])],
-      })),
+    .flatMap(({ plugins, enforcement = "enforce" }) =>
+      plugins.map((entry) => ({ enforcement, ...toPluginEntry(entry) })),
     )
     .filter(({ plugin }) => plugin.name === name);
 }
