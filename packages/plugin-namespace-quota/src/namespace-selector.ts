@@ -17,7 +17,8 @@ export function createNamespaceFilter(webhook: string, selector: LabelSelector =
   if (label !== undefined) {
     throw new Error(
       `the namespaceSelector of webhook ${webhook} uses the label "${label}", so users could escape their quota by ` +
-        `relabeling their namespace: select namespaces by ${NAME_LABEL}, or give namespace-quota its own webhook`,
+        `relabeling their namespace: select namespaces by ${NAME_LABEL}, or give namespace-quota its own webhook ` +
+        "without that label",
     );
   }
   return (name) => matchesLabelSelector(selector, { [NAME_LABEL]: name });

@@ -31,7 +31,7 @@ export function manifestsCommand(terminal: Terminal): Command {
     )
     .option(
       "--output-dir <folder>",
-      "output directory; only earlier output is overwritten (default: print YAML to standard output)",
+      "output directory; files are overwritten only if it has earlier output (default: print YAML to standard output)",
     )
     .action((options: ManifestsOptions) => writeManifests(terminal, options));
   addExamples(command, [

@@ -24,9 +24,11 @@ export function describeOmittedNamespace(format: Format, installation: Installat
   if (format === "helm" || (format === "yaml" && namespace === getDefaultNamespace(name))) return undefined;
   const overlayHint = format === "kustomize" ? " (if an overlay sets another namespace, use that name)" : "";
   return [
-    `These manifests don't include the Namespace. Unless it exists, create it first${overlayHint}:`,
+    `These manifests don't include the Namespace. Unless it exists, create it before you install${overlayHint}:`,
     `  kubectl create namespace ${namespace}`,
-    ...(hostNetwork ? ["With hostNetwork, the server's Pods need the Pod Security level privileged."] : []),
+    ...(hostNetwork
+      ? ["With hostNetwork, the Pods need the Pod Security level privileged. To replace a level, add --overwrite."]
+      : []),
     "Only if the namespace is dedicated to this server, set its Pod Security level:",
     `  kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=${getPodSecurityLevel(installation)}`,
   ].join("\n");

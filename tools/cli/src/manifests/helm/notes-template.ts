@@ -26,7 +26,9 @@ export function createNotesTemplate({
     gatewright register ${flags}
     gatewright unregister --config ${file}`,
     ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the configured issuer."]),
-    ...(hostNetwork ? ["With hostNetwork, the server's Pods need the Pod Security level privileged."] : []),
+    ...(hostNetwork
+      ? ["With hostNetwork, the Pods need the Pod Security level privileged. To replace a level, add --overwrite."]
+      : []),
     `Only if the namespace is dedicated to this server, set its Pod Security level:
 
     kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=${level}`,
