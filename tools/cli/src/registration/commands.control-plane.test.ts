@@ -26,7 +26,9 @@ describe("gatewright register and unregister, with a real API server", () => {
   const folder = useConfigurationFolder();
   let plane: ControlPlane;
   before(async () => {
-    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    // Without this flag, the API server would call the Service's cluster IP, which can be another machine's address.
+    const apiServerArgs = ["--enable-aggregator-routing=true"];
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false, apiServerArgs });
     await folder.write("ca.crt", plane.ca);
     await folder.write("gatewright.yaml", FILE);
   });
