@@ -243,6 +243,7 @@ describe("a plugin that reads its settings from its own ConfigMap", () => {
         "secrets.json": toList(secrets),
       });
       const manifests = await gatewright(folder, "manifests", "--image", "registry.example.com/gatewright:1");
+      if (deployment.namespace) await kubectl(["create", "namespace", deployment.namespace]);
       await kubectl(["apply", "--server-side", "-f", "-"], manifests);
       await kubectl(["apply", "--server-side", "-f", join(folder, "objects.json")]);
 

@@ -20,6 +20,7 @@ describe("obsolete objects, with a real API server", () => {
   before(async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
     cwd = await createFolder({});
+    await kubectl(`create namespace ${DEPLOYMENT.namespace}`);
     await denyProbes(plane);
   });
 
