@@ -27,7 +27,9 @@ export type TestRegistry = Awaited<ReturnType<typeof startRegistry>>;
 export async function startRegistry(hook: Mocha.Context) {
   const tools = await requireSigningTools(hook);
   const folder = await mkdtemp(join(tmpdir(), "gatewright-signatures-"));
-  const env = { COSIGN_PASSWORD: "", HOME: folder };
+  // cosign tries to download Sigstore's public trusted root, and continues without it. A proxy on a closed port keeps
+  // that request on this machine. Go never uses a proxy for loopback addresses.
+  const env = { COSIGN_PASSWORD: "", HOME: folder, HTTPS_PROXY: "http://127.0.0.1:1" };
   const run = async (tool: keyof typeof tools, ...args: string[]) =>
     (await promisify(execFile)(tools[tool], args, { cwd: folder, env })).stdout.trim();
   const child = spawn(tools.crane, ["registry", "serve", "--address=127.0.0.1:0"], {
