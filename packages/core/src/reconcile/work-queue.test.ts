@@ -1,3 +1,4 @@
+import { getEventListeners } from "node:events";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createFakeClock, settled } from "../../test/fake-clock.ts";
@@ -96,6 +97,22 @@ describe("WorkQueue", () => {
     await end();
   });
 
+  it("cancels a timer that an earlier one replaces", async () => {
+    const { queue, clock, begun, end } = startQueue();
+    for (const seconds of [60, 50, 40]) queue.addAfter("a", seconds * SECOND);
+    await settled();
+    expect(clock.waiting()).to.equal(1);
+    expect(begun).to.deep.equal([]);
+    await end();
+  });
+
+  it("does not add a listener to its signal for each delayed key, which would take quadratic time", async () => {
+    const { queue, abortController, end } = startQueue();
+    for (let index = 0; index < 1_000; index++) queue.addAfter(`key-${index}`, SECOND);
+    expect(getEventListeners(abortController.signal, "abort")).to.have.length(1);
+    await end();
+  });
+
   it("shortens delays that are longer than the maximum of Node's timers", async () => {
     const { queue, clock, begun, end } = startQueue();
     queue.addAfter("a", 30 * 24 * 3_600 * SECOND);
@@ -130,6 +147,7 @@ describe("WorkQueue", () => {
     queue.addAfter("d", SECOND);
     abortController.abort();
     queue.add("e");
+    queue.addAfter("f", 60 * SECOND);
     let ended = false;
     const ending = queue.waitForWorkers().then(() => (ended = true));
     await finish("a");

@@ -10,6 +10,12 @@ export interface WorkQueueOptions {
   readonly signal: AbortSignal;
 }
 
+interface Timer {
+  readonly dueAt: number;
+  /** Each timer has its own signal, because adding a listener to a shared one takes linear time. */
+  readonly abortController: AbortController;
+}
+
 /**
  * Milliseconds until the first retry of an object that could not be reconciled. The delay doubles with each further
  * failure.
@@ -36,14 +42,18 @@ export class WorkQueue {
   /** Keys that were added while they were being processed. */
   readonly #dirty = new Set<string>();
   readonly #workers = new Set<Promise<void>>();
-  /** The time at which each delayed key will be queued. */
-  readonly #dueTimes = new Map<string, number>();
+  /** The timer that will queue each delayed key. */
+  readonly #timers = new Map<string, Timer>();
   /** The number of consecutive failures of each key. */
   readonly #failures = new Map<string, number>();
   #isLowPriorityTurn = false;
 
   constructor(options: WorkQueueOptions) {
     this.#options = options;
+    options.signal.addEventListener("abort", () => {
+      for (const timer of this.#timers.values()) timer.abortController.abort(options.signal.reason);
+      this.#timers.clear();
+    });
   }
 
   /** Queues a key. A key that is being worked on is queued again afterwards. */
@@ -66,10 +76,14 @@ export class WorkQueue {
 
   /** Queues a key after a delay, unless an earlier time is already set. */
   addAfter(key: string, delayMs: number): void {
-    const dueAt = this.#options.clock.now() + Math.min(delayMs, MAX_DELAY_MS);
-    if (dueAt >= (this.#dueTimes.get(key) ?? Number.POSITIVE_INFINITY)) return;
-    this.#dueTimes.set(key, dueAt);
-    void this.#addWhenDue(key, dueAt);
+    const { clock, signal } = this.#options;
+    const dueAt = clock.now() + Math.min(delayMs, MAX_DELAY_MS);
+    const existing = this.#timers.get(key);
+    if (signal.aborted || (existing !== undefined && existing.dueAt <= dueAt)) return;
+    existing?.abortController.abort();
+    const timer = { dueAt, abortController: new AbortController() };
+    this.#timers.set(key, timer);
+    void this.#addWhenDue(key, timer);
   }
 
   /**
@@ -105,12 +119,11 @@ export class WorkQueue {
     await Promise.all(this.#workers);
   }
 
-  async #addWhenDue(key: string, dueAt: number): Promise<void> {
-    const { clock, signal } = this.#options;
+  async #addWhenDue(key: string, { dueAt, abortController: { signal } }: Timer): Promise<void> {
+    const { clock } = this.#options;
     await clock.delay(Math.max(0, dueAt - clock.now()), signal);
-    // Do nothing if an earlier time has replaced this one.
-    if (this.#dueTimes.get(key) !== dueAt) return;
-    this.#dueTimes.delete(key);
+    if (signal.aborted) return;
+    this.#timers.delete(key);
     this.add(key);
   }
 
