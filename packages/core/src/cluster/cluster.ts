@@ -265,6 +265,8 @@ export interface HandlerScope {
   logWrite?(verb: string, resource: string, object: ObjectName): void;
   readonly signal: AbortSignal;
   readonly watchdog?: Watchdog | undefined;
+  /** Whether `get` also asks the API server for an object or an optional resource that was missing before. */
+  readonly skipsNegativeCache?: boolean;
 }
 
 /** Creates `context.cluster` for one call of a handler. @internal */

@@ -180,6 +180,7 @@ class ScopedCluster {
     const cached = cache.get(name, namespace || undefined);
     // Call `getKept` in a promise, so that its error is a rejection, as it is for an uncached object.
     if (cached !== undefined) return Promise.resolve(cached).then(getKept);
+    if (this.#scope.skipsNegativeCache) return undefined;
     const isKnownMissing = !cache.isInstalled() || this.#shared.missingKeys.has(missingKey);
     return isKnownMissing ? Promise.resolve(undefined) : undefined;
   }
@@ -202,7 +203,7 @@ class ScopedCluster {
     const { missingKeys, access } = this.#shared;
     if (missingKeys.size >= MAX_MISSING_KEYS) missingKeys.clear();
     const shouldRemember = cache !== undefined && selection.name !== undefined && !access.writes.has(resource);
-    if (shouldRemember) missingKeys.add(missingKey);
+    if (shouldRemember && !this.#scope.skipsNegativeCache) missingKeys.add(missingKey);
   }
 
   /** Gets an object without the cache. */

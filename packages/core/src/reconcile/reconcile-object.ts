@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
-import type { ObjectName } from "../cluster/cluster.ts";
+import type { HandlerScope, ObjectName } from "../cluster/cluster.ts";
 import { getKept } from "../cluster/keep.ts";
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError, getClusterErrorFields } from "../errors.ts";
 import type { ReconcileResult } from "../plugin/reconcile-types.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
 import { formatKey, parseKey } from "./keys.ts";
@@ -20,7 +20,8 @@ export interface LeadershipTerm {
  *
  * @param caches - the caches of the reconciled resource
  * @returns the delay until the next call, in seconds; 0 for no delayed call
- * @throws the error of the handler, or of a forbidden cluster call, even if the handler caught it
+ * @throws the error of the handler, or of a forbidden cluster call, even if the handler caught it. Also throws if
+ *   the API server can't confirm that an uncached object is gone
  */
 export async function reconcileObject(
   plugin: ReconcilingPlugin,
@@ -38,7 +39,7 @@ export async function reconcileObject(
   const logWrite = (verb: string, resource: string, target: ObjectName) =>
     log.info({ verb, resource, namespace: target.namespace, name: target.name }, "would write, not enforced");
   // Unlike a review, a reconcile is never a dry run, and it may always write what the plugin declares in `writes`.
-  const cluster = plugin.openCluster({
+  const scope: HandlerScope = {
     ...(skipsWrites && { logWrite }),
     dryRun: false,
     sideEffects: "NoneOnDryRun",
@@ -55,11 +56,12 @@ export async function reconcileObject(
       return error;
     },
     signal: term.signal,
-  });
+  };
 
-  const context = { config, state, cluster, log, signal: term.signal };
+  const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
   const cached = caches.map((cache) => cache.get(name, namespace)).find(Boolean);
-  const object = getKept(cached) as object | undefined;
+  const object = (cached ? getKept(cached) : await getUncached(plugin, key, caches, scope)) as object | undefined;
+  term.signal.throwIfAborted();
   const handle = (watched?: WatchedCall) =>
     plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
   try {
@@ -70,6 +72,32 @@ export async function reconcileObject(
     return getRequeueSeconds(result);
   } finally {
     hasEnded = true;
+  }
+}
+
+/**
+ * Reads an object from the API server, and returns undefined if it's gone or the plugin doesn't select it. A cache miss
+ * doesn't prove a deletion: caches reconnect independently, so a watched child can arrive before its parent.
+ */
+async function getUncached(
+  plugin: ReconcilingPlugin,
+  key: string,
+  caches: readonly WatchedCache[],
+  scope: HandlerScope,
+): Promise<unknown> {
+  const { name, namespace } = parseKey(key);
+  const cache = caches.find(
+    ({ selection }) => (selection.namespace ?? namespace) === namespace && (selection.name ?? name) === name,
+  );
+  if (cache === undefined) return undefined;
+  try {
+    const cluster = plugin.openCluster({ ...scope, skipsNegativeCache: true });
+    return await cluster.get(cache.resource, name, { namespace });
+  } catch (error) {
+    const { status } = getClusterErrorFields(error);
+    // Deleting the CRD results in a 404. Deleting a namespace also deletes the server's Role in it, hence the 403.
+    if (status === 404 || (status === 403 && cache.selection.namespace !== undefined)) return undefined;
+    throw error;
   }
 }
 
