@@ -14,9 +14,11 @@ import { formatCause } from "../runtime/format-cause.ts";
 import { selfTestLogKeys } from "./limit-log.ts";
 import { findUnmetSetting, listSamples } from "./select-samples.ts";
 
-// The samples are sent repeatedly, until either of these limits is reached.
-const MAX_REVIEWS = 300;
-const MAX_DURATION_MS = 1_000;
+/**
+ * How often an attempt sends each sample. The second round finds a plugin that works only once. More rounds could use up
+ * the rate limit of a plugin's backend, which the old replicas share.
+ */
+const ROUNDS = 2;
 
 /** The self-test fails if the event loop is blocked for longer than this. */
 const MAX_BLOCK_MS = 2_000;
@@ -117,11 +119,9 @@ export class SelfTest {
   async #sendSamples(url: string): Promise<void> {
     // Skip verification, because the certificate is issued for the Service rather than for the local address.
     const agent = new Agent({ keepAlive: true, maxSockets: 8, rejectUnauthorized: false });
-    const deadline = performance.now() + MAX_DURATION_MS;
     try {
-      for (let sent = 0; sent < MAX_REVIEWS && performance.now() < deadline; sent += this.#requests.length) {
+      for (let round = 0; round < ROUNDS && this.#failedPlugins.size === 0; round++) {
         await Promise.all(this.#requests.map(({ path, body }) => post(agent, url + path, body)));
-        if (this.#failedPlugins.size > 0 || this.#requests.length === 0) break;
       }
     } finally {
       agent.destroy();

@@ -76,6 +76,22 @@ describe("the self-test of a new server", () => {
     await until("the server is ready", async () => (await probe(call)).status === 200);
   });
 
+  it("sends each sample twice, so that it doesn't use up the rate limit of a plugin's backend", async () => {
+    let tokens = 10;
+    const limited = definePlugin({
+      name: "limited",
+      validate: {
+        on: { "v1/pods": ["CREATE", "UPDATE"] },
+        handle() {
+          if (--tokens < 0) throw new Error("429 Too Many Requests");
+        },
+      },
+    });
+    const { call } = await start([limited()], { registration: duringRollout });
+    expect(await probe(call)).to.include({ status: 200 });
+    expect(tokens).to.equal(6);
+  });
+
   it("writes a plugin's repeated log line once, marked with selfTest", async () => {
     const catches = plugin("catches", {
       validate: (_request, { log }) => log.error({ image: "a:1" }, "the scanner failed"),
