@@ -19,13 +19,32 @@ describe("resolveHook(path, hook, config, findings)", () => {
   it("accepts wildcards, subresources and custom resources", () => {
     for (const on of [
       { "*/*/*/*": ["*"] },
-      { "*/*": ["CREATE"] },
+      { "v1/*": ["CREATE"], "*/pods": ["CREATE"], "*/pods/status": ["UPDATE"], "*/*/widgets": ["CREATE"] },
+      { "example.com/v1/status": ["CREATE"], "example.com/*/proxy": ["CREATE"] },
       { "v1/pods/*": ["CREATE"], "apps/*/*/scale": ["UPDATE"] },
       { "example.com/v1beta1/widget": ["CREATE", "CONNECT"] },
     ]) {
       expect(resolveOn(on)).to.deep.include({ issues: [], warnings: [] });
     }
   });
+
+  for (const [key, intended] of Object.entries({
+    "*/*": "*/*/*",
+    "*/*/scale": "*/*/*/scale",
+    "*/*/status": "*/*/*/status",
+    "*/*/exec": "*/*/*/exec",
+    "*/status": "*/*/*/status",
+    "*/v1/status": "*/v1/*/status",
+    "apps/*/scale": "apps/*/*/scale",
+    "example.com/*/status": "example.com/*/*/status",
+    "core/*/*": "v1/*",
+    "core/*/*/status": "v1/*/status",
+  })) {
+    it(`rejects ${key}, and suggests ${intended}`, () => {
+      expect(resolveOn({ [key]: ["*"] }).issues.join()).to.include(`write "${intended}"`);
+      expect(resolveOn({ [intended]: ["*"] })).to.deep.include({ issues: [], warnings: [] });
+    });
+  }
 
   it("returns a warning for a resource that a newer Kubernetes can have", () => {
     const { issues, warnings } = resolveOn({ "v1/podclones": ["CREATE"] });

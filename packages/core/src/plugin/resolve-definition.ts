@@ -1,6 +1,6 @@
 import { type ClusterAccess, type DeclaredRead, formatReadExample } from "../cluster/cluster.ts";
 import { deepFreeze } from "../json/freeze.ts";
-import { builtinGroups, builtinResources } from "../k8s/builtin-resources.ts";
+import { builtinGroups, builtinResources, isCustomGroup } from "../k8s/builtin-resources.ts";
 import { findLabelSelectorIssues, NAMESPACE_NAME } from "../k8s/label-selector.ts";
 import {
   formatResourceKey,
@@ -197,7 +197,7 @@ export function resolveHook(
   const isMutator = path.startsWith("mutate");
   for (const [key, operations = []] of Object.entries(on)) {
     const location = `${path}.on["${key}"]`;
-    const { problem, severity } = findKeyIssue(key) ?? {};
+    const { problem, severity } = findMissingWildcard(key) ?? findKeyIssue(key) ?? {};
     if (severity === "warning") warnings.push(`${location}: ${problem}`);
     const issue = severity === "error" ? problem : findRuleIssue(key, operations, { isMutator, scope: hook.scope });
     if (issue !== undefined) issues.push(`${location}: ${issue}`);
@@ -268,6 +268,23 @@ function isOutOfScope({ group, resource }: ResourceParts, scope: Rule["scope"] =
   return selected.every(({ namespaced }) => namespaced !== (scope === "Namespaced"));
 }
 
+/** Finds a wildcard key that lacks a segment, so that it selects only the core group, or nothing. */
+function findMissingWildcard(key: string): Pick<ResourceIssue, "problem" | "severity"> | undefined {
+  if (key === "*/*") {
+    const problem = 'this selects only the core group; write "*/*/*" for all resources, or "v1/*" for the core group';
+    return { problem, severity: "error" };
+  }
+  const parts = parseResourcePattern(key);
+  if (parts === undefined || parts.subresource !== undefined || !key.includes("*")) return undefined;
+  const { group, version, resource } = parts;
+  const subresources = isCustomGroup(group)
+    ? ["scale", "status"]
+    : builtinResources.flatMap((builtin) => builtin.subresources);
+  if (!subresources.includes(resource)) return undefined;
+  const problem = `"${resource}" is a subresource; write "${group || "*"}/${version}/*/${resource}"`;
+  return { problem, severity: "error" };
+}
+
 /** Finds an error in the name of a resource, such as `v1/pod`. */
 function findKeyIssue(key: string): Pick<ResourceIssue, "problem" | "severity"> | undefined {
   const parts = parseResourcePattern(key);
@@ -279,7 +296,9 @@ function findKeyIssue(key: string): Pick<ResourceIssue, "problem" | "severity"> 
   }
   const issue = findResourceIssue(parts);
   if (issue === undefined || Object.keys(issue.correction).length === 0) return issue;
-  const suggestion = formatResourceKey({ ...parts, ...issue.correction });
+  const corrected = { ...parts, ...issue.correction };
+  // Name the core group's only version, because a leading wildcard could be read as the group.
+  const suggestion = formatResourceKey(corrected.group === "" ? { ...corrected, version: "v1" } : corrected);
   return { ...issue, problem: `${issue.problem}; write "${suggestion}"` };
 }
 
