@@ -43,6 +43,11 @@ const CONTROLLER_ACCOUNTS: Readonly<Record<string, string>> = {
   statefulsets: "statefulset-controller",
 };
 
+/** The users who create the Pods of workloads, both real and simulated. */
+export const POD_CONTROLLERS: readonly string[] = Object.values(CONTROLLER_ACCOUNTS).map(
+  (account) => `system:serviceaccount:kube-system:${account}`,
+);
+
 // Placeholders have the format of the real values. They are constant, so that results don't change between runs.
 const TEMPLATE_HASH = "5d4f8c7b96";
 const SCHEDULED_MINUTE = "29000000";

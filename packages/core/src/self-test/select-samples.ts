@@ -2,7 +2,7 @@ import type { AdmissionObject, AdmissionRequest } from "../k8s/admission-review.
 import { chooseLabels, listRequirements, NAME_LABEL } from "../k8s/label-selector.ts";
 import { formatResourceKey } from "../k8s/resource.ts";
 import { matchesAnyRule, type Rule } from "../k8s/rule.ts";
-import { blankStringLiterals } from "../webhook/cel.ts";
+import { stripCommentsAndStrings } from "../webhook/cel.ts";
 import { applyExceptions } from "../webhook/exceptions.ts";
 import { listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -57,7 +57,7 @@ export function findUnmetSetting(options: Readonly<RegistrationOptions>): string
  */
 function canRequireContent({ expression }: MatchCondition): boolean {
   // Hide the object's name and namespace so that they don't count as reading it.
-  const code = blankStringLiterals(expression).replaceAll(/\bobject\.metadata\.(?:name|namespace)\b/g, "name");
+  const code = stripCommentsAndStrings(expression).replaceAll(/\bobject\.metadata\.(?:name|namespace)\b/g, "name");
   const readsOtherRequestFields = /\brequest\.(?!userInfo|name|dryRun)/.test(code);
   const readsObject = /\b(?:object|oldObject)\b/.test(code);
   return readsOtherRequestFields || (readsObject && !isExclusion(code));

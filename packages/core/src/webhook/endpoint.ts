@@ -71,7 +71,7 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
   const templateRules = reviewsTemplates ? workloadRules : [];
   const exempt = joinExemptions([
     ...hooks.flatMap(({ exemptions }) => exemptions),
-    // Nobody is exempt from the review of Pod templates.
+    // Receive the workloads of all users. A hook's exemptions apply to the controller that would create the Pods.
     { rules: templateRules, usernames: [] },
   ]);
   // A webhook that was split off can't share the path of the configured one.

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import type { ConfigurationError } from "../errors.ts";
+import { SYSTEM_CONTROLLERS } from "../k8s/system-controllers.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import { loadWebhooks } from "./load-webhooks.ts";
 import { type WebhookOptions, withPlugins } from "./options.ts";
@@ -49,6 +50,13 @@ describe("settings that can never match", () => {
     [when("request.operation == 'create'"), "never 'create'"],
     [when('request.resource.resource in ["pods", "Service"]'), 'never "Service"'],
     [when("request.namespace == 'team-*'"), "never 'team-*'"],
+    [when("has(namespaceObject.metadata)"), "always null"],
+    [when("request.dryRun ?namespaceObject != null : false"), "always null"],
+    [when("// Don't skip teams\n'team' in namespaceObject.metadata.labels && request.name != 'a'"), "always null"],
+    [when("request.name != 'https://a' && namespaceObject != null"), "always null"],
+    [when("request.name != r'\\' && namespaceObject.metadata.name != 'a'"), "always null"],
+    [except({ name: undefined }), "is undefined"],
+    [{ webhook: except({ name: undefined }).entry }, "is undefined"],
     [except({ namespace: "legacy-" }), "no namespace"],
     [except({ name: "web-[0-9]" }), "only * is a wildcard"],
     [except({ until: "2999-02-30" }), "date"],
@@ -80,6 +88,11 @@ describe("settings that can never match", () => {
   for (const settings of [
     { ...except({ namespace: "legacy-", until: "2020-01-01" }), ...nodes },
     except({ namespace: "*-old", name: "system:*" }),
+    except({}),
+    except({ name: undefined, until: "2020-01-01" }),
+    when("has(object.spec.namespaceObject) || object.?namespaceObject.hasValue() || has(object.\n  namespaceObject)"),
+    when(`request.name in ['namespaceObject', "\\" namespaceObject", """a " namespaceObject"""]`),
+    when("// namespaceObject is null here\nobject.items.all(namespaceObjects, namespaceObjects != null)"),
     labels({ "example.com/Team": "" }),
     { webhook: { podTemplates: "off", reinvocationPolicy: "IfNeeded", namespaceSelector: {} }, ...nodes },
     { webhook: except({ until: "2020-01-01" }).entry, ...nodes },
@@ -122,4 +135,44 @@ describe("a setting of a webhook that only one of its plugins uses", () => {
     const pointers = await listPointers(withPlugins({ ...webhook, plugins: [other] }, [other]));
     expect(pointers).to.deep.equal(["/webhooks/a.example.com/podTemplates"]);
   });
+});
+
+describe("podTemplates for a plugin that exempts controllers", () => {
+  const pods = { on: { "v1/pods": ["CREATE"] }, handle() {} } as const;
+  const exempting = { ...pods, exemptUsernames: SYSTEM_CONTROLLERS };
+  const listIssues = (hooks: object[], webhook: object, entry?: object) => {
+    const plugin = definePlugin({ name: "rules", validate: hooks as never })();
+    return loadWebhooks({ "a.example.com": { ...webhook, plugins: [{ plugin, ...entry }] } }).then(
+      () => "",
+      ({ issues }: ConfigurationError) => issues.map(({ pointer, message }) => `${pointer}: ${message}`).join("\n"),
+    );
+  };
+  const deny = { podTemplates: "deny" };
+
+  it("is rejected, whether it's inherited or not", async () => {
+    expect(await listIssues([exempting], deny)).to.match(/plugins\/0: .*exemptUsernames.*podTemplates: off/);
+    expect(await listIssues([exempting], {}, { podTemplates: "warn" })).to.include("plugins/0/podTemplates: ");
+  });
+
+  it("is rejected if the other hooks validate only updates", async () => {
+    const updates = { ...pods, on: { "v1/pods": ["UPDATE"], "apps/v1/deployments": ["UPDATE"] } };
+    expect(await listIssues([exempting, updates], deny)).to.include("podTemplates has no effect");
+  });
+
+  it("can be turned off for that plugin", async () => {
+    expect(await listIssues([exempting], deny, { podTemplates: "off" })).to.equal("");
+  });
+
+  for (const [reason, hooks] of Object.entries({
+    "another hook validates all Pods": [exempting, pods],
+    "another hook validates Deployments": [exempting, { ...pods, on: { "apps/v1/deployments": ["CREATE"] } }],
+    "the hook validates all resources, like tenancy's": [{ ...exempting, on: { "*/*/*/*": ["*"] } }],
+    "one controller isn't exempt": [
+      { ...pods, exemptUsernames: SYSTEM_CONTROLLERS.filter((name) => !name.endsWith(":job-controller")) },
+    ],
+  })) {
+    it(`is accepted if ${reason}`, async () => {
+      expect(await listIssues(hooks, deny)).to.equal("");
+    });
+  }
 });

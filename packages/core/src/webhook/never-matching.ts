@@ -8,7 +8,9 @@ import {
   NAME_LABEL,
   NAMESPACE_NAME,
 } from "../k8s/label-selector.ts";
-import type { Rule } from "../k8s/rule.ts";
+import { POD_CONTROLLERS, POD_CREATION } from "../k8s/pod-template.ts";
+import { matchesRule, type Rule } from "../k8s/rule.ts";
+import { stripCommentsAndStrings } from "./cel.ts";
 import { getEndOfDay } from "./exceptions.ts";
 import type { LoadedPlugin } from "./loaded-plugin.ts";
 import type { PluginEntry, PluginException, WebhookOptions } from "./options.ts";
@@ -39,6 +41,11 @@ const COMPARISON = new RegExp(
     String.raw`|in\s*\[\s*((?:(?:${LITERAL.source})\s*(?:,\s*)?)*)\])`,
   "g",
 );
+
+/** Matches the variable `namespaceObject`, but not a field with that name. */
+const NAMESPACE_OBJECT = /(?<!\.\??\s*)\bnamespaceObject\b/;
+
+const DEPLOYMENT_CREATION = { ...POD_CREATION, group: "apps", resource: "deployments" };
 
 /** The options of a CONNECT have no metadata, and match only an empty selector (predicates/object/matcher.go). */
 const CONNECT_SUBRESOURCES = /\/(?:attach|exec|portforward|proxy)$/;
@@ -110,6 +117,13 @@ export function* findEntryIssues(
     const message = `has no effect, because plugin "${name}" does not validate the creation of Pods: remove it`;
     yield createIssue(`${at}/podTemplates`, message);
   }
+  if (plugin.podTemplates !== "off" && skipsWorkloads(plugin)) {
+    const message =
+      `podTemplates has no effect on plugin "${name}", because it exempts the controllers that create Pods, so it ` +
+      "checks neither workloads nor their Pods: remove these controllers from its exemptUsernames, " +
+      "or set podTemplates: off for this plugin";
+    yield createIssue(entry.podTemplates === undefined ? at : `${at}/podTemplates`, message);
+  }
   yield* findExceptionIssues(entry.exceptions, options, at);
   if (entry.exceptions?.some(isActive) && rules.every(isClusterScoped)) {
     const message = `can never apply, because plugin "${name}" reviews no objects in namespaces: remove them`;
@@ -127,6 +141,14 @@ export function* findEntryIssues(
       "webhook's objectSelector: list the plugin in a webhook without objectSelector, or set allowExclusions: true";
     yield createIssue(at, message);
   }
+}
+
+/** Returns whether a plugin validates neither the Pods that controllers create, nor Deployments themselves. */
+function skipsWorkloads({ validate }: LoadedPlugin): boolean {
+  if (validate === undefined || validate.rules.some((rule) => matchesRule(rule, DEPLOYMENT_CREATION))) return false;
+  return validate.exemptions
+    .filter(({ rules }) => rules.some((rule) => matchesRule(rule, POD_CREATION)))
+    .every(({ usernames }) => POD_CONTROLLERS.every((controller) => usernames.includes(controller)));
 }
 
 /**
@@ -154,6 +176,11 @@ function* findExceptionIssues(
       const message = "the webhook's namespaceSelector excludes this namespace: remove the exception";
       yield createIssue(`${exceptionPointer}/namespace`, message);
     }
+    // The schema ignores undefined. Don't default to `*`, or an unset variable would exempt the whole namespace.
+    if ("name" in exception && exception.name === undefined) {
+      const message = "is undefined: set a name, or remove the key to exempt all objects in the namespace";
+      yield createIssue(`${exceptionPointer}/name`, message);
+    }
     if (PATTERN_CHARACTERS.test(name)) {
       const message = "must be one name, in which only * is a wildcard: batch-*";
       yield createIssue(`${exceptionPointer}/name`, message);
@@ -168,9 +195,13 @@ function isClusterScoped({ apiGroups, resources, scope }: Rule): boolean {
   return resources.every((key) => clusterScoped.some(({ resource }) => resource === key.split("/")[0]));
 }
 
-/** Finds comparisons with values that no request has. The server does not evaluate CEL, so it finds no other errors. */
+/** Finds uses of values that no request has. The server does not evaluate CEL, so it finds no other errors. */
 function* findConditionIssues(expression: string): Generator<string> {
   if (expression.trim() === "false") yield "is never true, so the webhook gets no requests";
+  // The API server compiles this variable for webhooks too, but doesn't set it (webhook/matchconditions/matcher.go).
+  if (NAMESPACE_OBJECT.test(stripCommentsAndStrings(expression))) {
+    yield "namespaceObject is always null for a webhook: use namespaceSelector or request.namespace";
+  }
   for (const [, field = "", single, list] of expression.matchAll(COMPARISON)) {
     if (!Object.hasOwn(FIELD_VALUES, field)) continue;
     const { pattern, example } = FIELD_VALUES[field] ?? {};

@@ -3,7 +3,7 @@ import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 import { closedObjectSchema, textSchema } from "../plugin/validate-schema.ts";
 import { suggestKey } from "../suggest.ts";
-import { blankStringLiterals } from "./cel.ts";
+import { stripCommentsAndStrings } from "./cel.ts";
 
 /**
  * The effect of a plugin's denials and changes:
@@ -360,7 +360,7 @@ export function* validateMatchConditions(options: RegistrationOptions, at: strin
     const conditionPointer = `${at}/matchConditions/${index}`;
     if (names.has(name)) yield createIssue(`${conditionPointer}/name`, `"${name}" is used twice`);
     names.add(name);
-    const code = blankStringLiterals(expression);
+    const code = stripCommentsAndStrings(expression);
     for (const [, field = ""] of code.matchAll(/(?<![\w.])request\.([A-Za-z]\w*)/g)) {
       if (REQUEST_FIELDS.includes(field)) continue;
       const hint = suggestKey(field, REQUEST_FIELDS);
