@@ -144,16 +144,21 @@ describe("namespace-tenancy beside a webhook with a namespaceSelector", () => {
     expect((await admit(pipeline, creates(namespace("team-a")))).allowed).to.equal(true);
   });
 
-  it("keeps protecting a tenant's namespace that an administrator has excluded from the webhook", async () => {
-    const { pipeline, cluster } = await start(select(NAME_LABEL, "NotIn", "team-a"));
-    const options = { fieldManager: "test" };
-    const before = await cluster.create("v1/namespaces", namespace("team-a"), options);
-    const after = { ...before, metadata: { ...before.metadata, annotations: belongsTo(["alice"]) } };
-    expect((await admit(pipeline, updates(before, after, { groups: ["system:masters"] }))).allowed).to.equal(true);
-    await cluster.update("v1/namespaces", after, options);
-    await pipeline.reconcile();
-    expect((await cluster.list(ROLE_BINDINGS, { namespace: "team-a" })).items).to.have.length(1);
-    const { status } = await admit(pipeline, creates(configMap("team-a"), { user: "mallory" }));
-    expect(status?.message).to.include("is not a member");
-  });
+  for (const [name, description] of [
+    ["team-a", "an administrator has excluded from the webhook"],
+    ["internal", "is named after a DNS suffix"],
+  ] as const) {
+    it(`keeps protecting a tenant's namespace that ${description}`, async () => {
+      const { pipeline, cluster } = await start(select(NAME_LABEL, "NotIn", "team-a"));
+      const options = { fieldManager: "test" };
+      const before = await cluster.create("v1/namespaces", namespace(name), options);
+      const after = { ...before, metadata: { ...before.metadata, annotations: belongsTo(["alice"]) } };
+      expect((await admit(pipeline, updates(before, after, { groups: ["system:masters"] }))).allowed).to.equal(true);
+      await cluster.update("v1/namespaces", after, options);
+      await pipeline.reconcile();
+      expect((await cluster.list(ROLE_BINDINGS, { namespace: name })).items).to.have.length(1);
+      const { status } = await admit(pipeline, creates(configMap(name), { user: "mallory" }));
+      expect(status?.message).to.include("is not a member");
+    });
+  }
 });

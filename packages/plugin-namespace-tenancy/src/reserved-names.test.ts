@@ -22,11 +22,13 @@ const clusterAs = (username: string) => createFakeCluster({ username, objects: [
 PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
   cluster: () => clusterAs("system:serviceaccount:gatewright-home:gatewright"),
   patches: [
-    ...["infra-team", "no-account", "kubeflow", "openshifters", "my-kube", "shop"].map((name) => ({
-      config,
-      request: creates(namespace(name)),
-      object: () => {},
-    })),
+    ...["infra-team", "no-account", "kubeflow", "openshifters", "my-kube", "shop", "dev", "svc-a", "telecom"].map(
+      (name) => ({
+        config,
+        request: creates(namespace(name)),
+        object: () => {},
+      }),
+    ),
     {
       name: "the name of any namespace if the server is not a service account",
       cluster: () => clusterAs("gatewright"),
@@ -81,6 +83,16 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
       request: creates(namespace(name)),
       message: reserved(name),
     })),
+    ...["svc", "internal", "com", "net", "org", "io"].map((name) => ({
+      request: creates(namespace(name)),
+      message: reserved(name),
+    })),
+    {
+      name: "a namespace named after a DNS suffix, by a provisioner",
+      config,
+      request: creates(namespace("svc", alice), { user: "provisioner" }),
+      message: /its name is reserved/,
+    },
     ...["default", "kube-alice", "gatewright-home", "flux-system", "operations", "portal", "infra", "shared-cache"].map(
       (name) => ({ config, request: creates(namespace(name)), message: reserved(name) }),
     ),

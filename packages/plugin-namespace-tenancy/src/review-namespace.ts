@@ -30,6 +30,9 @@ import { canOwn, EVERYBODY, formatNames, isController, isListed, quoteName, type
 /** The only tenancy fields that owners can change. */
 const OWNER_EDITABLE_FIELDS = [OWNERS, MEMBERS].map(toAnnotationPath);
 
+/** Pods search `svc.cluster.local` first, so the namespace `com` could answer their lookups of `api.example.com`. */
+const DNS_SUFFIXES = ["svc", "internal", "com", "net", "org", "io"];
+
 const WAIT_WARNING =
   "kubectl will hang unless you have permission to list Namespaces: press Ctrl-C, and use --wait=false next time";
 
@@ -144,9 +147,10 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
     if (!canOwn(user)) return [{ message: `${formatUser(user)} cannot own a namespace` }];
     return [toMissingAnnotationProblem(name, OWNERS)];
   }
-  // Another webhook's exclusions only reserve the name. An administrator may exclude a tenant's existing namespace from
-  // a policy, which must not remove its owners.
-  if (context.state.excludedByAnyWebhook.includes(name) || (await isReserved(name, context))) {
+  // DNS suffixes and another webhook's exclusions only restrict creation. An administrator may assign such a namespace,
+  // or exclude a tenant's existing one from a policy, which must not remove its owners.
+  const isRestricted = DNS_SUFFIXES.includes(name) || context.state.excludedByAnyWebhook.includes(name);
+  if (isRestricted || (await isReserved(name, context))) {
     const message = `${formatUser(user)} may not create namespace ${quoteName(name)}: its name is reserved for administrators`;
     return [{ message }];
   }
