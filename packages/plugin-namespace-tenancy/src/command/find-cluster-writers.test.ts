@@ -52,6 +52,10 @@ const cluster: ClusterObjects = {
     bind("cert-manager-b", "ingress-shim", "ServiceAccount cert-manager/cert-manager"),
     bind("developers", "edit", "Group developers", "User dora"),
     bind("glbc", "edit", "User system:controller:glbc"),
+    bind("eks", "edit", "User eks:node-manager"),
+    bind("addons", "cluster-admin", "User eks:addon-manager"),
+    bind("unknown", "edit", "User k3s-cloud-controller-manager", "User oidc:financial-controller"),
+    bind("anonymous", "edit", "User system:anonymous"),
     bind("by-name", "edit", "User system:serviceaccount:backup:velero"),
     bind("system:controller:job-controller", "edit", "ServiceAccount kube-system/job-controller"),
     bind("system:node-proxier", "node-proxier", "ServiceAccount kube-system/kube-proxy"),
@@ -104,10 +108,13 @@ describe("findClusterWriters(objects)", () => {
     expect(parse(text)).to.deep.equal({
       administrators: ['a "b" # c: \n- d', "group:kubeadm:cluster-admins", "group:system:masters", "olga"],
       controllers: [
+        "eks:addon-manager",
+        "eks:node-manager",
         "system:controller:glbc",
         "system:serviceaccount:argocd:application-controller",
         "system:serviceaccount:backup:velero",
         "system:serviceaccount:cert-manager:cert-manager",
+        "system:serviceaccount:monitoring:gatewright",
         "system:serviceaccount:team-o:operator",
       ],
     });
@@ -124,6 +131,17 @@ describe("findClusterWriters(objects)", () => {
       // RBAC lets dora write everywhere, but namespace tenancy does not.
       `# - "system:serviceaccount:team-d:operator" # ${some} dora, but dora ${could}`,
       `# - "system:serviceaccount:team-x:operator" # ${some} circle, but alice ${could}`,
+    ]);
+  });
+
+  it("comments out other users who can write only some resources, and omits such groups", () => {
+    const { controllers } = findClusterWriters(cluster);
+    const others = controllers.filter(({ name }) => !/^(eks|system:serviceaccount|system:controller):/.test(name));
+    expect(others.map(({ name, problem }) => [name, problem?.split(":")[0]])).to.deep.equal([
+      ["dora", "it may be a person"],
+      ["k3s-cloud-controller-manager", "it may be a person"],
+      ["oidc:financial-controller", "it may be a person"],
+      ["system:anonymous", "it includes all users"],
     ]);
   });
 });

@@ -66,10 +66,11 @@ const IGNORED_RESOURCES: ReadonlySet<string> = new Set([
  */
 export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
   const accessList = listWriteAccess(objects);
-  // Omit people who can write only some resources, because namespace tenancy limits their permissions.
   const administrators = accessList.filter(({ name, writes }) => writes.has(EVERYTHING) && !isLikelyController(name));
   const controllers = accessList.filter(({ name }) => isLikelyController(name));
   const trusted = new Set([...administrators, ...controllers].map(({ name }) => name));
+  // Other users may be controllers or people. Omit the other groups, because `controllers` accepts only users.
+  const otherUsers = accessList.filter(({ name }) => !trusted.has(name) && !name.startsWith("group:"));
   const toWriters = (list: WriteAccess[]) =>
     list
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
@@ -79,7 +80,7 @@ export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
         const reason = `can write ${resources} through ClusterRoleBinding ${formatList(bindings)}`;
         return { name, reason, ...(problem !== undefined && { problem }) };
       });
-  return { administrators: toWriters(administrators), controllers: toWriters(controllers) };
+  return { administrators: toWriters(administrators), controllers: toWriters([...controllers, ...otherUsers]) };
 }
 
 function listWriteAccess({ clusterRoles, clusterRoleBindings, serviceAccounts }: ClusterObjects): WriteAccess[] {
@@ -87,8 +88,6 @@ function listWriteAccess({ clusterRoles, clusterRoleBindings, serviceAccounts }:
   const accounts = new Set(serviceAccounts.map(({ metadata }) => `${metadata?.namespace}:${metadata?.name}`));
   const writersByName = new Map<string, WriteAccess>();
   for (const { metadata, roleRef, subjects } of clusterRoleBindings) {
-    // The server's own account needs no configuration.
-    if (metadata?.labels?.["app.kubernetes.io/managed-by"] === "gatewright") continue;
     const writes = listWritableResources(roles.get(roleRef?.name ?? "")?.rules ?? []);
     if (writes.length === 0) continue;
     for (const subject of subjects ?? []) {
@@ -127,9 +126,9 @@ function parseServiceAccount(name: string): { namespace: string; name: string } 
   return account === "" ? undefined : { namespace, name: account };
 }
 
-/** Guesses whether a user is a controller, and not a person. Some clouds run controllers as `system:` users. */
+/** Guesses whether a user is a controller, and not a person. Clouds run controllers as `system:` or `eks:` users. */
 function isLikelyController(name: string): boolean {
-  return name.startsWith("system:") && name !== "system:anonymous";
+  return /^(system|eks):/.test(name) && name !== "system:anonymous";
 }
 
 function findProblem(
@@ -144,6 +143,7 @@ function findProblem(
       "add only the accounts that need these permissions to controllers"
     );
   }
+  if (!trusted.has(name)) return "it may be a person: add it only if it is a controller";
   const untrustedUser = findUntrustedUser(name, trusted, namespaces, new Set());
   return untrustedUser && `${untrustedUser} can use it, and could then write in all namespaces`;
 }
