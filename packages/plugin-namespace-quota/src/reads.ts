@@ -4,6 +4,9 @@ import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
 
 type ManagedObject = DeepReadonly<Kinds["v1/resourcequotas" | "v1/limitranges"]>;
 
+/** Milliseconds after which writes in a namespace no longer wait for its first count. */
+const MAX_WAIT_MS = 600_000;
+
 /** Returns whether this plugin wrote an object. The `instance` label marks Gatewright's own manifests instead. */
 function isManaged({ metadata: { labels } }: ManagedObject): boolean {
   return (
@@ -49,6 +52,12 @@ export type Kept = KeptOf<typeof reads>;
 export type QuotaCluster = Cluster<Kept>;
 export type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
 export type ResourceQuota = DeepReadonly<Kept["v1/resourcequotas"]>;
+
+/** Returns whether a namespace is so new that its writes wait for the first count. */
+export function isNewNamespace({ createdAt }: Namespace, startedAt: number): boolean {
+  // A manifest in `gatewright review` has no `creationTimestamp`, so `createdAt` is NaN, and this is false.
+  return createdAt >= Math.max(startedAt, Date.now() - MAX_WAIT_MS);
+}
 
 /** Returns whether a quota's usage is 0 for a resource with a built-in object, so the count has missed that object. */
 export function hasUncountedBuiltIn({ status }: ResourceQuota): boolean {

@@ -1,13 +1,10 @@
 import { type AdmissionRequest, type DeepReadonly, hasChanged, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
 import { BUILT_IN_OBJECTS, getCountedResource, MANAGED_NAME, MANAGED_RESOURCES } from "./limits.ts";
-import { getSpec, hasUncountedBuiltIn, type Namespace, type QuotaCluster } from "./reads.ts";
+import { getSpec, hasUncountedBuiltIn, isNewNamespace, type Namespace, type QuotaCluster } from "./reads.ts";
 import type { State } from "./reconcile.ts";
 
 type Request = DeepReadonly<Omit<AdmissionRequest, "options">>;
-
-/** Milliseconds after which writes in a namespace no longer wait for its first count. */
-const MAX_WAIT_MS = 600_000;
 
 const NAMESPACE_CONTROLLER = "system:serviceaccount:kube-system:namespace-controller";
 
@@ -67,7 +64,7 @@ export async function mustWaitForCount(
   // The first count waits for the built-in objects, so they can't wait for it.
   if (BUILT_IN_OBJECTS.get(resource) === object?.metadata?.name) return false;
   // Only new namespaces wait, so that the first count doesn't interrupt writes in existing ones.
-  if (createdAt < Math.max(startedAt, Date.now() - MAX_WAIT_MS)) return false;
+  if (!isNewNamespace(namespace, startedAt)) return false;
   const quota = await cluster.get("v1/resourcequotas", MANAGED_NAME, { namespace: name });
   if (quota?.status?.used === undefined || hasUncountedBuiltIn(quota)) return true;
   // A quota that is older than its namespace belonged to an earlier one of the same name.

@@ -320,7 +320,8 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
 
   it("assumes that a kind has no objects if --objects has an empty list of it, or with --new-cluster", async () => {
     const text = pod("a", NONROOT, ", namespace: team-a");
-    await folder.write("ns.yaml", namespace("team-a"));
+    // The plugin reads the quota only if the namespace was created after it started.
+    await folder.write("ns.yaml", namespace("team-a", ', creationTimestamp: "2999-01-01T00:00:00Z"'));
     const getMessage = async (...args: string[]) =>
       (await reviewJson(quota, ["-", ...args], text))[0]?.messages[0]?.message;
     expect(await getMessage("--objects", "ns.yaml")).to.equal(
@@ -333,6 +334,16 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
       /^asks to try again later: the quota of namespace "team-a"/,
     );
     expect(await getMessage("--new-cluster")).to.equal(undefined);
+  });
+
+  it("doesn't wait for the quota of a Namespace that doesn't exist yet", async () => {
+    for (const metadata of ["", ", creationTimestamp: null"]) {
+      const text = `${namespace("team-a", metadata)}---${pod("a", NONROOT, ", namespace: team-a")}`;
+      for (const flags of [["--new-cluster"], []]) {
+        const { code, out } = await review(quota, ["-", ...flags], text);
+        expect(code, out).to.equal(0);
+      }
+    }
   });
 
   it("shows a denial with the code 503 as unknown, and fails only if the plugin is enforced", async () => {
