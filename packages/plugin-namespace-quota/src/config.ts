@@ -8,6 +8,7 @@ import {
   type KubernetesObject,
   matchesGlob,
   parseLabelSelector,
+  parseQuantity,
 } from "@gatewright/core";
 import { getCountedResource } from "./limits.ts";
 
@@ -110,6 +111,8 @@ export type Config = ConfigOf<typeof CONFIG>;
 
 export type Rule = Config["rules"][number];
 
+type LimitRangeItem = NonNullable<Rule["limitRange"]>["limits"][number];
+
 /** These never get a quota, because it could block Pods that the cluster needs. */
 const SYSTEM_NAMESPACES = ["kube-system", "kube-public", "kube-node-lease"];
 
@@ -121,8 +124,10 @@ const LIMIT_TYPE = /^(Container|Pod|PersistentVolumeClaim)$|\//;
 const INVALID_NAMESPACE = /^-|-$|^.{64}/;
 /** A limit on CPU or memory, such as `requests.cpu`. Captures the prefix and the resource. */
 const COMPUTE_LIMIT = /^(requests\.|limits\.)?(cpu|memory)$/;
+/** The fields of a LimitRange item in which a resource's values must not decrease. */
+const ORDERED_FIELDS = ["min", "defaultRequest", "default", "max"] as const;
 
-/** Finds invalid quantities, and settings that can never match. The API server checks the rest of the LimitRanges. */
+/** Finds invalid quantities, settings that can never match, and the most common errors in a LimitRange. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const { rules, excludedNamespaces, administrators } = config;
   const issues = checkNames(excludedNamespaces, ["excludedNamespaces"]);
@@ -157,17 +162,42 @@ function checkQuota(quota: Rule["quota"], path: ConfigurationIssue["path"]): Con
 
 function checkLimitRange(limitRange: Rule["limitRange"], rangePath: ConfigurationIssue["path"]): ConfigurationIssue[] {
   const issues: ConfigurationIssue[] = [];
-  for (const [index, limits] of (limitRange?.limits ?? []).entries()) {
+  const items = limitRange?.limits ?? [];
+  for (const [index, limits] of items.entries()) {
     const path = [...rangePath, "limits", index];
     if (!LIMIT_TYPE.test(limits.type)) {
       issues.push({ path: [...path, "type"], message: "must be Container, Pod or PersistentVolumeClaim" });
     }
-    // Skip `maxLimitRequestRatio`, whose values are ratios: a memory ratio of 2 would be rejected as "only 2 bytes".
-    for (const list of ["max", "min", "default", "defaultRequest"] as const) {
-      issues.push(...findQuantityIssues(limits[list] ?? {}, [...path, list]));
+    if (items.slice(0, index).some(({ type }) => type === limits.type)) {
+      issues.push({ path: [...path, "type"], message: `"${limits.type}" is repeated: merge the entries of this type` });
     }
+    for (const field of ["default", "defaultRequest"] as const) {
+      if (limits.type === "Pod" && Object.keys(limits[field] ?? {}).length > 0) {
+        issues.push({
+          path: [...path, field],
+          message: "is not allowed for the type Pod: move it to the type Container",
+        });
+      }
+    }
+    // Skip `maxLimitRequestRatio`, whose values are ratios: a memory ratio of 2 would be rejected as "only 2 bytes".
+    const unitIssues = ORDERED_FIELDS.flatMap((field) => findQuantityIssues(limits[field] ?? {}, [...path, field]));
+    issues.push(...(unitIssues.length > 0 ? unitIssues : checkOrder(limits, path)));
   }
   return issues;
+}
+
+function checkOrder(limits: LimitRangeItem, path: ConfigurationIssue["path"]): ConfigurationIssue[] {
+  return ORDERED_FIELDS.flatMap((field, index) =>
+    Object.entries(limits[field] ?? {}).flatMap(([resource, value]) => {
+      const amount = parseQuantity(value) ?? 0;
+      const exceeded = ORDERED_FIELDS.slice(index + 1).find(
+        (upper) => amount > (parseQuantity(limits[upper]?.[resource]) ?? Number.POSITIVE_INFINITY),
+      );
+      if (exceeded === undefined) return [];
+      const message = `"${value}" must not be greater than ${exceeded}, which is "${limits[exceeded]?.[resource]}"`;
+      return { path: [...path, field, resource], message };
+    }),
+  );
 }
 
 function checkNames(patterns: readonly string[], path: ConfigurationIssue["path"]): ConfigurationIssue[] {
@@ -203,6 +233,10 @@ function checkReachable({ rules, excludedNamespaces }: Config, index: number): C
     if (earlierIndex === -1) return [];
     return { path, message: `${problem}, because /rules/${earlierIndex} matches first: move this rule before it` };
   });
+}
+
+export function coversCpuOrMemory(quota: Rule["quota"]): boolean {
+  return Object.keys(quota).some((limit) => COMPUTE_LIMIT.test(limit));
 }
 
 /**

@@ -29,6 +29,9 @@ const namespace = (name: string, metadata = {}): KubernetesObject => ({
 const old = namespace("old", { creationTimestamp: "2026-01-01T00:00:00Z" });
 const configMap = (within: string, name = "a") => object("ConfigMap", name, within);
 const quota = object("ResourceQuota", "gatewright-quota", "old", { spec: { hard: { pods: "1" } } });
+const withLimits = <const Limits extends object[]>(...limits: Limits) => ({
+  rules: [{ quota: { configmaps: 1 }, limitRange: { limits } }],
+});
 
 PluginTester.run("namespace-quota", plugin, {
   config: {
@@ -44,6 +47,14 @@ PluginTester.run("namespace-quota", plugin, {
       name: "the creation of kube-root-ca.crt in a new namespace",
       cluster: () => createFakeCluster({ objects: [namespace("new")] }),
       request: creates(configMap("new", "kube-root-ca.crt")),
+    },
+    {
+      name: "a write if the LimitRange has equal values, unrelated values out of order, and empty defaults for Pod",
+      config: withLimits(
+        { type: "Container", min: { cpu: 0.7 }, default: { cpu: "700m", memory: "1024Mi" }, max: { memory: "1Gi" } },
+        { type: "Pod", min: { memory: "2Gi" }, max: { cpu: 2 }, default: {}, defaultRequest: {} },
+      ),
+      request: creates(configMap("old")),
     },
     {
       name: "a write in kube-system",
@@ -149,6 +160,24 @@ PluginTester.run("namespace-quota", plugin, {
       config: { rules: [{ limitRange: { limits: [{ type: "container" }] } }] },
       message: /must be Container/,
     },
+    ...["min", "defaultRequest", "default", "max"].flatMap((lower, index, fields) =>
+      fields.slice(index + 1).map((upper) => ({
+        config: withLimits({ type: "Container", [lower]: { memory: "1Gi" }, [upper]: { memory: "1G" } }),
+        message: `"1Gi" must not be greater than ${upper}, which is "1G"`,
+        pointer: `/rules/0/limitRange/limits/0/${lower}/memory`,
+      })),
+    ),
+    { config: withLimits({ type: "Pod", min: { cpu: "1m" }, max: { cpu: 0 } }), message: /greater than max/ },
+    {
+      config: withLimits({ type: "Container" }, { type: "Pod" }, { type: "Container" }),
+      message: /merge the entries/,
+      pointer: "/rules/0/limitRange/limits/2/type",
+    },
+    ...["default", "defaultRequest"].map((field) => ({
+      config: withLimits({ type: "Pod", [field]: { cpu: 1 } }),
+      message: /not allowed for the type Pod/,
+      pointer: `/rules/0/limitRange/limits/0/${field}`,
+    })),
     { config: { rules: [{}], administrators: ["system:masters"] }, message: /is a group/ },
     { config: {}, message: /"rules" is missing/, pointer: "" },
     {

@@ -1,10 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import { type ClusterError, parseQuantity, type ReconcileContext, type ReconcileResult } from "@gatewright/core";
-import type { Config, Rule } from "./config.ts";
+import { type Config, coversCpuOrMemory, type Rule } from "./config.ts";
 import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
 import {
   getSpec,
   hasUncountedBuiltIn,
+  isNewNamespace,
   type Kept,
   type Namespace,
   type QuotaCluster,
@@ -54,8 +55,13 @@ export async function reconcileNamespace(
   const isServerNamespace = (await cluster.username()).startsWith(`system:serviceaccount:${namespace.name}:`);
   const rule = isServerNamespace || !state.isSelected(namespace.name) ? undefined : namespace.rule;
   const quotaSpec = toQuotaSpec(rule?.quota ?? {});
+  // A quota for CPU or memory rejects Pods that need the LimitRange's defaults, so skip it if the range is rejected.
+  // In a new namespace, the quota always comes first, because writes are waiting for it.
+  const isRangeFirst =
+    rule?.limitRange !== undefined && coversCpuOrMemory(rule.quota) && !isNewNamespace(namespace, state.startedAt);
+  if (isRangeFirst) await syncObject("v1/limitranges", rule.limitRange, namespace, context);
   await syncObject("v1/resourcequotas", quotaSpec, namespace, context);
-  await syncObject("v1/limitranges", rule?.limitRange, namespace, context);
+  if (!isRangeFirst) await syncObject("v1/limitranges", rule?.limitRange, namespace, context);
   return quotaSpec === undefined ? undefined : repairCount(namespace, context);
 }
 

@@ -198,6 +198,49 @@ describe("namespace-quota in a namespace that exceeds its new quota", () => {
   });
 });
 
+describe("namespace-quota with a LimitRange that the API server rejects", () => {
+  const bed = useQuotaBed();
+  let withMemory = "";
+  let withoutMemory = "";
+  const pod = { metadata: { generateName: "a-" }, spec: { containers: [{ name: "a", image: "nginx" }] } };
+  const createPod = () => bed.call(getPath(withMemory, "pods"), { body: pod });
+  const serve = (resource: string) => {
+    const limitRange = { limits: [{ type: "Container", default: { [resource]: "1Gi" } }] };
+    return bed.serve({
+      rules: [
+        { match: { labelSelector: "covers=memory" }, quota: { "requests.memory": "8Gi" }, limitRange },
+        { match: { names: [withoutMemory] }, quota: { pods: 5 }, limitRange },
+      ],
+    });
+  };
+  let server: QuotaServer;
+  before("create two namespaces, and then start the server", async () => {
+    withMemory = await bed.createNamespace({ covers: "memory" });
+    withoutMemory = await bed.createNamespace();
+    const created = Date.now();
+    await waitUntil(async () => (await createPod()).status === 201, { what: "the default ServiceAccount" });
+    await waitUntil(() => Date.now() > created + 1_000, { what: "the next second" });
+    server = await serve("mem");
+  });
+
+  it("creates a quota that needs no defaults", async () => {
+    await bed.untilQuota(withoutMemory);
+  });
+
+  it("creates a new namespace's memory quota, but still admits Pods in an existing one", async () => {
+    // The existing namespace is reconciled before the new one.
+    await bed.untilQuota(await bed.createNamespace({ covers: "memory" }));
+    const { status, text } = await createPod();
+    expect(status, text).to.equal(201);
+  });
+
+  it("creates the remaining quota once the LimitRange is fixed", async () => {
+    await server.stop();
+    await serve("memory");
+    await bed.untilQuota(withMemory);
+  });
+});
+
 describe("namespace-quota with limits for missing CRDs", () => {
   const bed = useQuotaBed();
 
