@@ -100,6 +100,27 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     );
   });
 
+  it("says that a cluster of one or two voters is too small, instead of advising to wait", async () => {
+    for (const voters of [getNames(1), getNames(2)]) {
+      const members = voters.map((pod) => healthy(pod, { voters }));
+      for (const name of voters) {
+        expect(await getDenial(name, members))
+          .to.match(/too small to lose a member.*To delete it anyway/)
+          .and.not.include("Wait until");
+      }
+    }
+  });
+
+  it("advises to wait if that helps: with three voters, or for a Pod that doesn't vote", async () => {
+    const pods = [memberPod("etcd-0"), memberPod("etcd-1", {}, { conditions: [] }), memberPod("etcd-2")];
+    for (const voters of [getNames(2), getNames(3)]) {
+      const members = voters.map((pod) => healthy(pod, { voters }));
+      expect(await getDenial("etcd-2", members, { pods }))
+        .to.include("Wait until")
+        .and.not.include("too small");
+    }
+  });
+
   for (const [wrongKey, keys, unlisted] of [
     ["ectd-0", ["ectd-0", "etcd-1", "etcd-2"], "etcd-0"],
     ["ectd-1", ["etcd-0", "ectd-1", "etcd-2"], "etcd-1"],
@@ -128,7 +149,7 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
 
   it("denies the deletion of the only member", async () => {
     expect(await getDenial("etcd-0", [healthy("etcd-0", { voters: ["etcd-0"] })])).to.include(
-      "Without it, 0 would be left, and the quorum is 1. Wait until",
+      "Without it, 0 would be left, and the quorum is 1. The cluster is too small",
     );
   });
 

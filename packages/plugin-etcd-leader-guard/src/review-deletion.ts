@@ -23,6 +23,8 @@ const CACHE_DELAY_SECONDS = 20;
 const REPEAT_WINDOW_SECONDS = 5;
 /** The pause between two quorum checks after a leadership transfer. */
 const POLL_INTERVAL_MS = 100;
+/** The size of the smallest cluster that keeps its quorum without one voter. */
+const MIN_VOTERS = 3;
 
 const POD_PROBLEMS = { missing: "does not exist", terminating: "is being deleted", unready: "is not ready" };
 
@@ -120,7 +122,7 @@ function checkQuorum({ pod, pods, members }: Deletion): Quorum | { readonly deni
   const health = assessHealth(members, pods);
   const { responsive, latest, problems, alarms } = health;
   // Every denial that may not resolve by itself explains how to override it.
-  const advice = `${formatAdvice(health, members.length)} ${formatOverrideHint(pod)}`;
+  const advice = `${formatAdvice(health, members.length, target)} ${formatOverrideHint(pod)}`;
   if (latest === undefined) return { denial: `may be needed, because no member is serving reads. ${advice}` };
   const clusters = groupByCluster(members, responsive);
   if (clusters.length > 1) return { denial: formatSplitDenial(pod, clusters) };
@@ -268,7 +270,11 @@ function formatSplitDenial(pod: Pod, clusters: readonly (readonly string[])[]): 
 }
 
 /** Describes what is wrong with the cluster, and what the user can do about it. */
-function formatAdvice({ latest, problems, alarms, isInaccessible }: ClusterHealth, memberCount: number): string {
+function formatAdvice(
+  { latest, problems, alarms, isInaccessible }: ClusterHealth,
+  memberCount: number,
+  target: Member | undefined,
+): string {
   const distinctProblems = [...new Set(problems.values())];
   const allHaveSameProblem = memberCount > 1 && problems.size === memberCount && distinctProblems.length === 1;
   const sentences = allHaveSameProblem
@@ -285,6 +291,8 @@ function formatAdvice({ latest, problems, alarms, isInaccessible }: ClusterHealt
       "Pods are ready, so either the network keeps the webhook server from reaching them, " +
         'or the "members", "tls" or "login" option is wrong.',
     );
+  } else if (latest && latest.voters.length < MIN_VOTERS && latest.voters.some((id) => id === target?.id)) {
+    sentences.push(`The cluster is too small to lose a member: it needs at least ${MIN_VOTERS} voters.`);
   } else {
     sentences.push("Wait until the other members are healthy.");
   }
