@@ -31,8 +31,12 @@ export interface RegistrationContext {
   readonly roleNamespaces?: readonly string[] | undefined;
   /** Resources that a plugin reads with `optional: true`, such as `example.com/v1/widgets`. @default none */
   readonly optionalResources?: readonly string[] | undefined;
-  /** Returns the plugins that are not ready; empty if all are ready. */
-  unready(): Promise<string[]>;
+  /**
+   * Returns the plugins that are not ready; empty if all are ready.
+   *
+   * @param options - `ignoreUnserved` tolerates a custom or aggregated resource that the API server can't serve
+   */
+  unready(options?: { ignoreUnserved: boolean }): Promise<string[]>;
 }
 
 /** Manages the registration of the server's webhooks in the cluster while the server runs. @internal */

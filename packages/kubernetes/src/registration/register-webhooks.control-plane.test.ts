@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createServer, definePlugin, type Server } from "@gatewright/core";
+import { createServer, definePlugin, type Server, type ServerOptions } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { startTcpProxy, type TcpProxy } from "@gatewright/test-helpers";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
@@ -11,6 +11,7 @@ import { after, afterEach, before, describe, it } from "mocha";
 import { createAuthority } from "../../../core/test/test-authority.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
 import { registerWebhooks } from "./register-webhooks.ts";
+import type { RegisterWebhooksOptions } from "./registration-settings.ts";
 
 const CONFIGURATION = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
 
@@ -21,6 +22,15 @@ const noForbidden = definePlugin({
     handle({ object }, { deny }) {
       if (object.metadata.name === "forbidden") deny("it is forbidden");
     },
+  },
+});
+
+const readsWidgets = definePlugin({
+  name: "reads-widgets",
+  reads: { "example.com/v1/widgets": () => ({}) },
+  validate: {
+    on: { "v1/secrets": ["CREATE"] },
+    handle: async (_, { cluster }) => void (await cluster.list("example.com/v1/widgets")),
   },
 });
 
@@ -50,11 +60,15 @@ describe("createServer({ registration: registerWebhooks(...) }), on a real API s
     await rm(folder, { recursive: true });
   });
 
-  const start = async (webhook: string) => {
+  const start = async (
+    webhook: string,
+    others: ServerOptions["webhooks"] = {},
+    options: RegisterWebhooksOptions = {},
+  ) => {
     const started = await createServer({
       port: 0,
       log: silentLogger,
-      webhooks: { [webhook]: { plugins: [noForbidden()] } },
+      webhooks: { [webhook]: { plugins: [noForbidden()] }, ...others },
       tls: {
         files: {
           cert: join(folder, "tls.crt"),
@@ -62,7 +76,7 @@ describe("createServer({ registration: registerWebhooks(...) }), on a real API s
           ca: join(folder, "ca.crt"),
         },
       },
-      registration: registerWebhooks({ url: `https://127.0.0.1:${proxy.port}` }),
+      registration: registerWebhooks({ url: `https://127.0.0.1:${proxy.port}`, ...options }),
       cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
       shutdown: { gracePeriodSeconds: 3 },
     });
@@ -121,5 +135,33 @@ describe("createServer({ registration: registerWebhooks(...) }), on a real API s
     while (!isForbidden) statuses.add((await create("allowed")).status);
     await asking;
     expect([...statuses]).to.deep.equal([201]);
+  });
+
+  describe("if a plugin reads a custom resource that isn't served", () => {
+    async function expectOnlyReadsToFail(webhook: string, options: RegisterWebhooksOptions): Promise<void> {
+      server = await start(webhook, { "widgets.example.com": { plugins: [readsWidgets()] } }, options);
+      await waitUntil(async () => (await plane.request(CONFIGURATION)).status === 200, {
+        what: "the registration",
+        timeoutMs: 60_000,
+      });
+      await untilForbidden(webhook);
+      expect((await create("allowed")).status).to.equal(201);
+      const secret = await plane.request("/api/v1/namespaces/shop/secrets", { body: { metadata: { name: "a" } } });
+      expect(secret.body.message).to.include('failed calling webhook "widgets.example.com"');
+    }
+
+    it("registers all webhooks without a Deployment", () => expectOnlyReadsToFail("three.example.com", {}));
+
+    it("registers all webhooks after the Deployment is scaled up from 0", async () => {
+      const path = "/apis/apps/v1/namespaces/default/deployments/gatewright";
+      await plane.kubectl(["create", "deployment", "gatewright", "--image=a"]);
+      const status = { observedGeneration: 1, replicas: 1, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1 };
+      await plane.request(`${path}/status`, { method: "PATCH", body: { status } });
+      try {
+        await expectOnlyReadsToFail("four.example.com", { deployment: { name: "gatewright" }, settleSeconds: 0 });
+      } finally {
+        await plane.request(path, { method: "DELETE" });
+      }
+    });
   });
 });

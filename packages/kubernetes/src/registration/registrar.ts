@@ -158,7 +158,8 @@ export class Registrar {
     // New webhooks wait until all replicas can serve them. Drift is reverted without waiting.
     if (isOutdated(desired, live)) {
       if (rollout.state === "waiting") return { state: "waiting", reason: rollout.reason };
-      const reasons = await unready();
+      // Tolerate what the readiness probe tolerates. A release with a wrong read is stopped by its rollout, above.
+      const reasons = await unready({ ignoreUnserved: true });
       if (reasons.length > 0) return { state: "waiting", reason: `this server is not ready: ${reasons.join(", ")}` };
     }
     // Check as late as possible, because the Lease can be lost during the calls above.
