@@ -104,6 +104,13 @@ describe("isRollingOut(deployment, pod)", () => {
     }
   });
 
+  it("recognizes a truncated Pod name if the owner is unknown", () => {
+    const name = "a".repeat(50);
+    const rollout = progressing("ReplicaSetUpdated", `ReplicaSet "${name}-5b68cbd97d" is progressing.`);
+    expect(isRollingOut(rollout, `${name}-5b68cbdx2x4z`)).to.equal(true);
+    expect(isRollingOut(rollout, `${name}-7c9f6d4x2x4z`)).to.equal(false);
+  });
+
   it("returns false after the rollout", () => {
     const message = 'ReplicaSet "gatewright-b" has successfully progressed.';
     const ended = progressing("NewReplicaSetAvailable", message);

@@ -15,7 +15,7 @@ export type Rollout =
   | { readonly state: "leaving"; readonly reason: string };
 
 interface Deployment extends KubernetesObject {
-  spec?: { replicas?: number };
+  spec?: { replicas?: number; strategy?: { type?: string } };
   status?: {
     observedGeneration?: number;
     replicas?: number;
@@ -93,16 +93,25 @@ function getRolloutStatus(object: KubernetesObject | undefined, label: string): 
   return waiting(`${availableReplicas} of ${desired} replicas of Deployment ${label} are available`);
 }
 
-/** Returns whether a pod belongs to a rollout that is not complete yet, so that old replicas still serve. */
-export function isRollingOut(deployment: KubernetesObject, pod: string): boolean {
+/** How much of `generateName` a name keeps (`MaxGeneratedNameLength` in apiserver/pkg/storage/names). */
+const MAX_NAME_PREFIX_LENGTH = 58;
+
+/**
+ * Returns whether a pod belongs to a rollout that is not complete yet, so that old replicas still serve.
+ *
+ * @param replicaSet - the pod's owner, if known. A long pod name can lack the hash that tells ReplicaSets apart
+ */
+export function isRollingOut(deployment: KubernetesObject, pod: string, replicaSet?: string): boolean {
   const { conditions = [] } = (deployment as Deployment).status ?? {};
   const { reason, message = "" } = conditions.find(({ type }) => type === "Progressing") ?? {};
   // The message names the newest ReplicaSet: `ReplicaSet "gatewright-5b68cbd97d" is progressing.` Without a message,
   // every pod counts as new.
   const [, newestReplicaSet = ""] = /"(.+)"/.exec(message) ?? [];
+  const isNew =
+    replicaSet?.startsWith(newestReplicaSet) ?? pod.startsWith(newestReplicaSet.slice(0, MAX_NAME_PREFIX_LENGTH));
   // The controller keeps this reason even if replicas fail after the rollout
   // (kubernetes/pkg/controller/deployment/progress.go).
-  return reason !== "NewReplicaSetAvailable" && pod.startsWith(newestReplicaSet);
+  return reason !== "NewReplicaSetAvailable" && isNew;
 }
 
 /**
@@ -135,7 +144,10 @@ export async function waitForOtherReplica(
     try {
       const liveDeployment = await connection.get(DEPLOYMENTS, deployment, { namespace });
       if (getRolloutStatus(liveDeployment, deployment).state === "leaving") return;
-      const readyReplicas = (liveDeployment as Deployment).status?.readyReplicas ?? 0;
+      const { spec, status } = liveDeployment as Deployment;
+      const { replicas = 0, readyReplicas = 0 } = status ?? {};
+      // Such a rollout creates no Pod until this one has exited. After an eviction, `replicas` counts the replacement.
+      if (spec?.strategy?.type === "Recreate" && replicas === 0) return;
       successfulChecks = readyReplicas > 0 ? successfulChecks + 1 : 0;
     } catch (error) {
       // Stop waiting during an uninstall, which can delete the server's Role first.

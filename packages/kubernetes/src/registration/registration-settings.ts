@@ -21,8 +21,9 @@ export interface RegisterWebhooksOptions {
   /**
    * The server's Deployment. The webhooks are registered after it rolls out, and unregistered when it's deleted or
    * scaled to 0. A ClusterRole of the same name owns the configurations, so they are garbage collected with it.
-   * @default the Deployment `gatewright`, if it exists. Without a Deployment, the server waits only until it is ready
-   *   itself, and unregisters the webhooks on shutdown.
+   * @default the Deployment `gatewright`, if it exists. Without a Deployment, a server with `url` or in a bare Pod
+   *   waits only until it is ready itself, and unregisters the webhooks on shutdown. In any other workload, such as a
+   *   StatefulSet, it fails at startup.
    */
   deployment?: { name: string; namespace?: string };
   /**

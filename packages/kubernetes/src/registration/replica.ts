@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import type { ClusterConnection } from "@gatewright/core";
+import { type ClusterConnection, ConfigurationError, type KubernetesObject } from "@gatewright/core";
+import { getDeployment } from "./deployment.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 
 const SERVICE_ACCOUNT_DIR = "/var/run/secrets/kubernetes.io/serviceaccount";
@@ -26,11 +27,48 @@ export async function getReplicaError(
   if (ownPod?.metadata?.deletionTimestamp !== undefined) {
     return { code: "terminating", message: "this server's pod is being deleted" };
   }
-  const isReplica = ownPod?.metadata?.ownerReferences?.some(({ controller }) => controller === true);
+  const isReplica = getControllerName(ownPod) !== undefined;
   // With `hostNetwork`, the server may not know its Pod's name, so a mounted service account is enough.
-  if (isReplica === true || (ownPod === undefined && existsSync(SERVICE_ACCOUNT_DIR))) return undefined;
+  if (isReplica || (ownPod === undefined && existsSync(SERVICE_ACCOUNT_DIR))) return undefined;
   // For example, a server on a laptop has the cluster's configuration file, or the pod's labels were changed.
   return { code: "not-a-replica", message: `this server is not a pod of Deployment ${namespace}/${deployment}` };
+}
+
+/**
+ * Rejects a workload other than the server's Deployment, because its replicas would mistake every shutdown for an
+ * uninstall, and delete the webhooks. Skips the check if a read fails.
+ *
+ * @throws ConfigurationError if the Pod has another controller, and the Deployment is missing or Argo Rollouts runs it
+ */
+export async function checkWorkload(
+  connection: Pick<ClusterConnection, "get">,
+  settings: RegistrationSettings,
+  pod: string,
+): Promise<void> {
+  const { namespace, deployment, installation, clientConfig } = settings;
+  if (clientConfig.service === undefined) return;
+  const [ownPod, liveDeployment] = await Promise.all([
+    connection.get("v1/pods", pod, { namespace }),
+    getDeployment(connection, settings),
+  ]).catch(() => []);
+  const controller = getControllerName(ownPod);
+  if (controller === undefined) return;
+  const labels = ownPod?.metadata?.labels ?? {};
+  // A replica's Deployment is missing after `kubectl delete --cascade=orphan`, and during a restore.
+  if (controller === `${deployment}-${labels["pod-template-hash"]}`) return;
+  const isArgoRollout = labels["rollouts-pod-template-hash"] !== undefined;
+  if (liveDeployment !== undefined && !isArgoRollout) return;
+  const reason = isArgoRollout ? `Pod ${pod} belongs to an Argo Rollout` : `Deployment ${installation} does not exist`;
+  const message =
+    `automatic registration requires the server to run in a Deployment, but ${reason}: ` +
+    "set deployment.name to the Deployment that runs this server and update the RBAC rules, " +
+    "or turn off automatic registration and register the webhooks yourself";
+  throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "/registration", message }]);
+}
+
+/** Returns the name of the object that controls a Pod, such as its ReplicaSet. */
+export function getControllerName(pod: KubernetesObject | undefined): string | undefined {
+  return pod?.metadata?.ownerReferences?.find(({ controller }) => controller === true)?.name;
 }
 
 /**

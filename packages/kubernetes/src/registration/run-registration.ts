@@ -21,7 +21,7 @@ import { getDeployment, isRollingOut, waitForOtherReplica } from "./deployment.t
 import { createReachabilityEndpoint, watchReachability } from "./reachability.ts";
 import { DEFAULT_TIMINGS, Registrar, type RegistrationResult, type RegistrationTask } from "./registrar.ts";
 import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration-settings.ts";
-import { getPodName, getReplicaError } from "./replica.ts";
+import { checkWorkload, getControllerName, getPodName, getReplicaError } from "./replica.ts";
 import { createResultLog, isFailure } from "./result-log.ts";
 import { SERVICES } from "./service.ts";
 
@@ -43,6 +43,7 @@ export async function startRegistration(
   const log = context.log.child({ part: "registration" });
   const endpoints = [...context.endpoints, createReachabilityEndpoint(settings.name)];
   checkExclusions(endpoints, settings.namespace, log);
+  await checkWorkload(connection, settings, pod);
   for (const { webhook, problem, fix } of findOutageWarnings(endpoints)) {
     log.warn({ webhook }, `the webhook ${problem}: ${fix}`);
   }
@@ -263,8 +264,11 @@ class ReplicaRegistration implements Registration {
   async isRollingOut(): Promise<boolean> {
     const { connection, settings, pod } = this.#task;
     try {
-      const deployment = await getDeployment(connection, settings);
-      return deployment !== undefined && isRollingOut(deployment, pod);
+      const [deployment, ownPod] = await Promise.all([
+        getDeployment(connection, settings),
+        connection.get("v1/pods", pod, { namespace: settings.namespace }).catch(() => undefined),
+      ]);
+      return deployment !== undefined && isRollingOut(deployment, pod, getControllerName(ownPod));
     } catch {
       // If in doubt, assume a rollout, so that the server doesn't skip its self-test.
       return true;
