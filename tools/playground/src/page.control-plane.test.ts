@@ -317,7 +317,7 @@ describe("the playground page", () => {
   });
 
   it("passes axe-core, and fits 400 and 1280 pixels in light and dark mode", async () => {
-    await page.goto(playground.toLink({ code: PLUGIN, policies: { "pod-security": {}, "zone-spread": {} } }));
+    await page.goto(playground.toLink({ code: PLUGIN, policies: { "pod-security": {}, "graceful-shutdown": {} } }));
     await editor("Manifest").waitFor();
     await page.evaluate(axe);
     for (const [width, colorScheme] of [
