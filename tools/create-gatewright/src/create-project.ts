@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, normalize, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { stringify } from "yaml";
 import type { Crd } from "./read-crd.ts";
@@ -131,9 +131,11 @@ function getCrdReplacements({ kind, resource, group }: Resource): Record<string,
  * @throws Error if the folder has files, or is a file
  */
 export function assertEmptyFolder(folder: string): void {
-  const files = existsSync(folder) ? readdirSync(folder) : [];
+  // Check the path that `join` writes to: "" and "missing/.." don't exist, but both name the current directory.
+  const path = normalize(folder);
+  const files = existsSync(path) ? readdirSync(path) : [];
   if (files.every((name) => name === ".git")) return;
-  throw new Error(`${folder} is not empty: choose a new folder`);
+  throw new Error(`${path} is not empty: choose a new folder`);
 }
 
 function toPackageName(folder: string): string {

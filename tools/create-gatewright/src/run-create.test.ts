@@ -332,6 +332,19 @@ describe("runCreate(args, process)", () => {
     expect((await run([folder])).code).to.equal(0);
   });
 
+  for (const path of ["", "missing/..", "missing/../."]) {
+    it(`doesn't overwrite the current project for the folder "${path}"`, async () => {
+      writeFileSync(join(root, "package.json"), "{}");
+      const cwd = process.cwd();
+      process.chdir(root);
+      const { code, err } = await run([path]).finally(() => process.chdir(cwd));
+      expect(code).to.equal(1);
+      expect(err).to.include("not empty");
+      expect(readdirSync(root)).to.deep.equal(["package.json"]);
+      expect(readFileSync(join(root, "package.json"), "utf8")).to.equal("{}");
+    });
+  }
+
   it("prints its help and version", async () => {
     expect((await run(["--help"])).out).to.match(/^Usage: npm .*create.* FOLDER /);
     expect((await run(["--version"])).out).to.match(/^\d+\.\d+\.\d+\n$/);

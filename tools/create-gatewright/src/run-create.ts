@@ -1,3 +1,4 @@
+import { normalize } from "node:path";
 import { parseArgs } from "node:util";
 import {
   assertEmptyFolder,
@@ -146,7 +147,7 @@ function quoteForShell(text: string): string {
 
 function parseFolder(text: string): string {
   assertEmptyFolder(text);
-  return text;
+  return normalize(text);
 }
 
 function parseReviewedResource(text: string): ReturnType<typeof parseResource> {
