@@ -22,7 +22,7 @@ export interface Problem {
 }
 
 /** Compares the result of a request with the test case, and returns the first difference. */
-export function findProblem(testCase: ListedCase, admission: AdmissionResult): Problem | undefined {
+export async function findProblem(testCase: ListedCase, admission: AdmissionResult): Promise<Problem | undefined> {
   const { allowed, errors: pluginErrors, object } = admission;
   if (pluginErrors.length > 0 && testCase.list !== "errors") {
     const causes = pluginErrors.map(({ code, message }) => `${code}: ${message}`);
@@ -106,13 +106,13 @@ function resolveMatchers(expected: unknown, actual: unknown): unknown {
 }
 
 /** Checks the mutated object against a case's `object`, which is the expected object or an assertion function. */
-function findObjectProblem(
-  expected: object | ((object: unknown) => void) | undefined,
+async function findObjectProblem(
+  expected: object | ((object: unknown) => unknown) | undefined,
   object: AdmissionObject | null,
-): Problem | undefined {
+): Promise<Problem | undefined> {
   if (typeof expected === "function") {
     try {
-      expected(copyJson(object));
+      if ((await expected(copyJson(object))) === false) return { message: "the object function returned false" };
     } catch (thrown) {
       return { message: `the object assertion failed: ${String(thrown)}`, thrown };
     }

@@ -91,11 +91,12 @@ export interface PatchCase<Config = unknown> extends RequestCase<Config> {
   /** The complete expected JSON Patch, in order. Paths refer to the object after defaulting. */
   patch?: readonly JsonPatchOperation[];
   /**
-   * The expected object after mutation, or a function that makes assertions about it. The object contains your fields
-   * and the plugin's changes, but no defaults. You can omit the namespace if `creates` or another builder added it.
+   * The expected object after mutation, or a function that throws or returns false if it's wrong. The object contains
+   * your fields and the plugin's changes, but no defaults. You can omit the namespace if a builder such as `creates`
+   * added it.
    */
   // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
-  object?: object | ((object: any) => void);
+  object?: object | ((object: any) => unknown);
 }
 
 /** A test case with a request for which the plugin must fail with an error. */

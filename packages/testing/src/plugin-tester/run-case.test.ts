@@ -91,6 +91,27 @@ describe("PluginTester.run(plugin, suite)", () => {
     expect(actual).to.deep.equal([{ op: "add", path: "/spec/containers/3", value: { name: "sidecar-3" } }]);
   });
 
+  it("fails a case whose object function returns false or rejects, but not for other results", async () => {
+    const labelling = definePlugin({
+      name: "labelling",
+      mutate: { on: pods, handle: ({ object }) => void (object.metadata.labels = { team: "a" }) },
+    });
+    const checks = {
+      false: () => false,
+      "resolves to false": () => Promise.resolve(false),
+      rejects: () => Promise.reject(new Error("no team")),
+      true: () => true,
+      "an assertion": (object: KubernetesObject) => expect(object.metadata.labels).to.deep.equal({ team: "a" }),
+      resolves: () => Promise.resolve(),
+    };
+    const messages: (string | undefined)[] = [];
+    for (const [name, object] of Object.entries(checks)) {
+      const results = await runSuite(labelling, { patches: [{ name, request: creates(pod("a")), object }] });
+      messages.push(results[`patches: ${name}`]?.message.match(/returned false|no team|$/)?.[0]);
+    }
+    expect(messages).to.deep.equal(["returned false", "returned false", "no team", undefined, undefined, undefined]);
+  });
+
   type Compare = (object: KubernetesObject, oldObject: KubernetesObject) => boolean;
   const hasOtherFinalizers: Compare = ({ metadata }, old) =>
     metadata?.finalizers?.length !== old.metadata?.finalizers?.length;

@@ -114,18 +114,18 @@ async function findResultProblems(
   testCase: ListedCase,
   { dry, real }: PluginRun,
 ): Promise<Problem[]> {
-  const problem = findProblem(testCase, real);
+  const problem = await findProblem(testCase, real);
   // After a timeout, `runPlugin` returns the dry run as both results.
   if (dry === undefined || dry === real) return problem === undefined ? [] : [problem];
   if (problem === undefined) {
-    const inDryRun = findProblem(testCase, dry);
+    const inDryRun = await findProblem(testCase, dry);
     if (inDryRun === undefined) return [];
     const message = `in a dry run, ${inDryRun.message}; dryRun must not change the result`;
     return [{ ...inDryRun, key: "dry run", message }];
   }
   // If the request succeeds without an earlier dry run, the dry run has changed something.
   const withoutDryRun = await runPlugin(factory, testCase, { dryRunFirst: false });
-  if (findProblem(testCase, withoutDryRun.real) !== undefined) return [problem];
+  if ((await findProblem(testCase, withoutDryRun.real)) !== undefined) return [problem];
   const message = `after a dry run of the same request, ${problem.message}; a dry run must have no side effects`;
   return [{ ...problem, key: "dry run", message }];
 }

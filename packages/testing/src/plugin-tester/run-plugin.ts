@@ -89,7 +89,7 @@ export async function runPlugin(
       otherProblems.push(...(await checkReplicaSets(mutate, request)));
     }
 
-    const needsExplanation = findProblem(testCase, real) !== undefined && explainsMismatch;
+    const needsExplanation = (await findProblem(testCase, real)) !== undefined && explainsMismatch;
     if (needsExplanation && run.wasCalled && !hasTimeout(trace)) run.hint = await findHint(testCase, trace, send);
     // Keep waiting while no error explains a wrong result, because a late call could be the cause.
     await waitForLateWork(baseline, () => needsExplanation && real.errors.length === 0 && !monitor.hasUncaught);
@@ -166,7 +166,7 @@ async function findDecidingDefault(
       jsonPatch.applyPatch(request.object, defaults.slice(0, count), /* validate */ false, /* mutate */ false)
         .newDocument;
     const { result } = await send(request, { ...request, object });
-    return findProblem(testCase, result) === undefined;
+    return (await findProblem(testCase, result)) === undefined;
   };
   if (defaults.length === 0 || !(await passesWithDefaults(0))) return undefined;
   for (const [index, change] of defaults.entries()) {
