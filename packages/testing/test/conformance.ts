@@ -5,6 +5,18 @@ import { type ClusterTest, configMap, expectRejection, inCluster, writer } from 
 
 const CONFIG_MAPS = "v1/configmaps";
 const FINALIZER = "gatewright.dev/test";
+/** A resource whose status no controller of a test control plane writes. */
+const INGRESSES = "networking.k8s.io/v1/ingresses";
+const INGRESS_STATUS = { loadBalancer: { ingress: [{ hostname: "lb.example.com" }] } };
+
+function ingress(namespace: string, finalizers?: string[]): KubernetesObject {
+  return {
+    apiVersion: "networking.k8s.io/v1",
+    kind: "Ingress",
+    metadata: { name: "a", namespace, ...(finalizers && { finalizers }) },
+    spec: { rules: [{ host: "example.com" }] },
+  };
+}
 
 /**
  * Declares tests for a `ClusterConnection`.
@@ -181,6 +193,25 @@ const writeTests: Record<string, ClusterTest> = {
     const theirs = { ...found, data: { mine: "1", shared: "2", theirs: "1" } };
     await cluster.update(CONFIG_MAPS, theirs, { fieldManager: "somebody-else" });
     deepEqual(await apply({ shared: "3" }), { shared: "3", theirs: "1" });
+  },
+  "writes the first status only through the status subresource": async (cluster, namespace) => {
+    const created = await cluster.create(INGRESSES, ingress(namespace), writer);
+    const object = { ...ingress(namespace), status: INGRESS_STATUS };
+    deepEqual((await cluster.update(INGRESSES, object, writer)).status, created.status);
+    deepEqual((await cluster.apply(INGRESSES, object, writer)).status, created.status);
+    deepEqual((await cluster.update(`${INGRESSES}/status`, object, writer)).status, INGRESS_STATUS);
+  },
+  "removes a finalizer that is no longer applied, after an apply() of the status": async (cluster, namespace) => {
+    await cluster.apply(INGRESSES, ingress(namespace, [FINALIZER]), writer);
+    await cluster.apply(`${INGRESSES}/status`, { ...ingress(namespace), status: INGRESS_STATUS }, writer);
+    const { metadata, status } = await cluster.apply(INGRESSES, ingress(namespace), writer);
+    deepEqual([metadata.finalizers, status], [undefined, INGRESS_STATUS]);
+  },
+  "keeps another client's finalizer if an apply() omits the list": async (cluster, namespace) => {
+    await cluster.apply(INGRESSES, ingress(namespace, [FINALIZER]), writer);
+    await cluster.apply(INGRESSES, ingress(namespace, ["example.com/theirs"]), { fieldManager: "somebody-else" });
+    const { metadata } = await cluster.apply(INGRESSES, ingress(namespace), writer);
+    deepEqual(metadata.finalizers, ["example.com/theirs"]);
   },
   "deletes an object, and fails if the object's uid or resourceVersion differs": async (cluster, namespace) => {
     const created = await cluster.create(CONFIG_MAPS, configMap(namespace, "a"), writer);

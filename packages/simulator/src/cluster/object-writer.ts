@@ -30,7 +30,7 @@ export class ObjectWriter {
   readonly #events: WatchLog;
   /** The resources that have had objects, by id. */
   readonly #usedResources = new Map<string, FakeResource>();
-  /** The object from the last server-side apply, by uid and field manager. */
+  /** The object from the last server-side apply, by uid, subresource and field manager. */
   readonly #lastApplied = new Map<string, KubernetesObject>();
 
   constructor(store: ObjectStore, events: WatchLog) {
@@ -73,7 +73,7 @@ export class ObjectWriter {
     }
     const after = prepareForUpdate(before, object, served);
     // As in the API server, an update without changes creates no event and no new resourceVersion.
-    if (isEqualData(copyJson(after), before)) return before;
+    if (isEqualData(after, before)) return before;
     const saved = this.#put(served, "MODIFIED", after);
     // Removing the last finalizer of a terminating object completes its deletion.
     if (after.metadata.deletionTimestamp !== undefined && !hasFinalizers(after)) {
@@ -91,7 +91,8 @@ export class ObjectWriter {
     if (live === undefined && resourceVersion !== undefined) {
       throw conflict(served.groupResource, name, "there is no such object");
     }
-    const getLastAppliedKey = ({ metadata }: KubernetesObject) => `${metadata.uid} ${fieldManager}`;
+    const getLastAppliedKey = ({ metadata }: KubernetesObject) =>
+      `${metadata.uid} ${served.subresource} ${fieldManager}`;
     const saved =
       live === undefined
         ? this.create(served, desired)
@@ -194,7 +195,7 @@ export class ObjectWriter {
 function prepareForUpdate(
   before: KubernetesObject,
   object: KubernetesObject,
-  { subresource, id }: FakeResource,
+  { subresource }: FakeResource,
 ): KubernetesObject {
   const { uid, creationTimestamp, deletionTimestamp, resourceVersion } = before.metadata;
   const systemFields = { uid, creationTimestamp, deletionTimestamp, resourceVersion };
@@ -203,8 +204,7 @@ function prepareForUpdate(
   // A Namespace's `finalize` subresource takes the whole object, so it's handled like a regular update.
   if (subresource !== undefined && subresource !== "finalize") throw notAllowed();
   // Keep the stored status, because nearly all resources allow writing it only through the status subresource.
-  const status = id === NAMESPACES_ID || "status" in before ? { status: before.status } : {};
-  return { ...object, metadata, ...status };
+  return copyJson({ ...object, metadata, status: before.status });
 }
 
 /** Returns a copy of an object in the form that the fake cluster stores, which the caller cannot change. */

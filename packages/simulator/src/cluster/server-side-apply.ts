@@ -32,15 +32,16 @@ export function mergeApplied<T extends object>(live: T, lastApplied: object | un
 
 /**
  * Removes a field that a server-side apply no longer contains.
- * If the field is a map such as `labels`, keys from other clients stay.
+ * If the field is `finalizers` or a map such as `labels`, entries from other clients stay.
  */
 function removeField(merged: Map<string, unknown>, key: string, lastApplied: unknown): void {
   const liveValue = merged.get(key);
-  if (!isRecord(lastApplied) || !isRecord(liveValue)) {
-    merged.delete(key);
-    return;
+  let remaining: object = {};
+  if (isRecord(lastApplied) && isRecord(liveValue)) {
+    remaining = mergeApplied(liveValue, lastApplied, {});
+  } else if (key === "finalizers" && Array.isArray(lastApplied) && Array.isArray(liveValue)) {
+    remaining = liveValue.filter((item) => !lastApplied.includes(item));
   }
-  const remainingFields = mergeApplied(liveValue, lastApplied, {});
-  if (Object.keys(remainingFields).length === 0) merged.delete(key);
-  else merged.set(key, remainingFields);
+  if (Object.keys(remaining).length === 0) merged.delete(key);
+  else merged.set(key, remaining);
 }
