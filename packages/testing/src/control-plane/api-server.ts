@@ -141,8 +141,9 @@ function getDefaultFlags(dir: string, port: number, settings: ApiServerSettings)
     join(dir, "sa.key"),
     "--authorization-mode",
     "Node,RBAC",
+    // The API server dials the cluster IP of a webhook's Service. A private address could be on the user's network.
     "--service-cluster-ip-range",
-    "10.0.0.0/24",
+    "127.96.0.0/24",
     "--allow-privileged=true",
     // OpenShift enables it by default. Changing owner references then needs the RBAC permission to delete the object.
     "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",

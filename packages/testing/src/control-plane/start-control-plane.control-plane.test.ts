@@ -19,14 +19,14 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     plane = await startControlPlane({
       users: { alice: ["developers"], 'o"hara, system:x': ["a", "b"] },
       // Overrides the default range of the control plane.
-      apiServerArgs: ["--service-cluster-ip-range=10.7.0.0/24"],
+      apiServerArgs: ["--service-cluster-ip-range=127.97.0.0/24"],
     });
   });
   after(() => plane.stop());
 
   it("uses apiServerArgs instead of the defaults", async () => {
     const { body } = await plane.request("/api/v1/namespaces/default/services/kubernetes");
-    expect(body.spec.clusterIP).to.equal("10.7.0.1");
+    expect(body.spec.clusterIP).to.equal("127.97.0.1");
   });
 
   it("creates users with their groups, and without permissions until a role is bound", async () => {
@@ -158,5 +158,14 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
       what: "the end of all processes",
     });
     await waitUntil(() => !existsSync(dir), { what: "the removal of the folder" });
+  });
+});
+
+describe("the Services of a control plane", () => {
+  it("get loopback addresses, so that a webhook call can't leave this machine", async () => {
+    await using plane = await startControlPlane({ controllerManager: false });
+    const body = { metadata: { name: "operator" }, spec: { ports: [{ port: 443 }] } };
+    const created = await plane.request("/api/v1/namespaces/default/services", { body });
+    expect(created.body.spec?.clusterIP, created.text).to.match(/^127\.96\.0\.\d+$/);
   });
 });
