@@ -85,6 +85,17 @@ describe("the documented commands that delete objects", () => {
     expect(await listConfigMaps()).to.deep.equal(all.filter((name) => !unused.includes(name)));
   });
 
+  it("remove the cluster-wide RBAC objects of one Argo CD Application", async () => {
+    const listRbac = () => list("clusterroles,clusterrolebindings --selector app.kubernetes.io/name=gatewright");
+    await apply(await generate("gatewright", 1));
+    const others = await listRbac();
+    await apply(await generate("argo", 1));
+    expect(await listRbac()).to.have.length(others.length + 4);
+    const cleanUp = await findBlock("docs/operations.md", "delete clusterroles");
+    await shell(cleanUp.replace(/^name=.*/, "name=argo"));
+    expect(await listRbac()).to.deep.equal(others);
+  });
+
   it("can uninstall the server without its namespace", async () => {
     const manifests = await generate("gatewright", 1);
     await apply(manifests);

@@ -1,7 +1,8 @@
 note: |
-  The policy allows Kubernetes' own objects, Helm upgrades of existing releases, and objects with an owner reference,
-  such as the Pods of an existing Deployment. Users can set any owner reference, so this policy prevents accidents but
-  isn't a security boundary.
+  The policy allows Kubernetes' own objects, and objects with an owner reference, such as the Pods of an existing
+  Deployment. Users can set any owner reference, so this policy prevents accidents but isn't a security boundary.
+
+  You can upgrade an existing Helm release, but an upgrade that adds an object is denied.
 webhook:
   namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: default } }
 existing:
