@@ -144,6 +144,18 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
     expect(await nextCall()).to.equal("orders");
   });
 
+  it("cleans up after a parent that never reached the cache", async () => {
+    await grant(READ);
+    await installCrd();
+    await startServer();
+    isBehind = true;
+    await createDatabase();
+    await createSecret();
+    expect(await nextCall()).to.equal("orders");
+    await plane.request(`${getPath()}/orders`, { method: "DELETE" });
+    await waitUntil(() => calls.includes("orders is gone"), { what: "the cleanup" });
+  });
+
   it("gets a restored parent in `names` that was missing before", async () => {
     await grant(READ);
     await installCrd();

@@ -7,6 +7,9 @@ import type { WatchedCall } from "../watchdog-types.ts";
 import { formatKey, parseKey } from "./keys.ts";
 import type { ReconcilingPlugin, WatchedCache } from "./watched-caches.ts";
 
+/** How often an existing object is reconciled until it reaches the cache. */
+const UNCACHED_REQUEUE_SECONDS = 5;
+
 /** The period during which this server holds a plugin's Lease, and may reconcile its objects. */
 export interface LeadershipTerm {
   /** Aborts at the end of the term. */
@@ -69,7 +72,10 @@ export async function reconcileObject(
       ? handle()
       : watchdog.isolate((onTerminated) => handle(watchdog.watch({ object: objectName }, onTerminated))));
     if (misuse !== undefined) throw misuse;
-    return getRequeueSeconds(result);
+    const seconds = getRequeueSeconds(result);
+    if (cached !== undefined || object === undefined) return seconds;
+    // If the object is deleted before the cache relists, no event will report that.
+    return Math.min(seconds || UNCACHED_REQUEUE_SECONDS, UNCACHED_REQUEUE_SECONDS);
   } finally {
     hasEnded = true;
   }
