@@ -119,9 +119,8 @@ export function* findEntryIssues(
   }
   if (plugin.podTemplates !== "off" && skipsWorkloads(plugin)) {
     const message =
-      `podTemplates has no effect on plugin "${name}", because it exempts the controllers that create Pods, so it ` +
-      "checks neither workloads nor their Pods: remove these controllers from its exemptUsernames, " +
-      "or set podTemplates: off for this plugin";
+      `podTemplates has no effect on plugin "${name}", because it exempts the controllers that create Pods: ` +
+      "remove these controllers from its exemptUsernames, or set podTemplates: off for this plugin";
     yield createIssue(entry.podTemplates === undefined ? at : `${at}/podTemplates`, message);
   }
   yield* findExceptionIssues(entry.exceptions, options, at);
