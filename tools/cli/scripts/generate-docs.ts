@@ -24,15 +24,17 @@ function createCliPage(): string {
 function createChecksPage(): string {
   const head = `# What \`gatewright doctor\` finds
 
-For each finding, \`gatewright doctor\` also shows the location and a fix. See also [doctor.md](../doctor.md).
+For each finding, \`gatewright doctor\` also shows the location. See also [doctor.md](../doctor.md).
 `;
   return [head, ...checkGroups.flatMap(({ title, checks }) => [`## ${title}\n`, ...checks.map(toSection)])].join("\n");
 }
 
-function toSection({ id, severity, title, why, source }: Check): string {
+function toSection({ id, severity, title, why, fix, source }: Check): string {
   return `### ${id}
 
 **${severity}**: ${title}. ${why}
+
+${fix}
 
 Source: ${source}
 `;

@@ -44,8 +44,11 @@ export interface Check {
   readonly why: string;
   /** Source of the facts in `why`. */
   readonly source: string;
-  /** Example in YAML that does not have the problem. @default each problem has its own `fix` */
-  readonly fix?: string;
+  /**
+   * One or two sentences: what to change, on which condition, and what to keep. Never YAML, because a check doesn't
+   * know what a webhook is for.
+   */
+  readonly fix: string;
   find(context: CheckContext): Iterable<Problem>;
 }
 

@@ -33,11 +33,11 @@ describe("gatewright doctor", () => {
     expect(out).to.include("Does this still work if all webhook servers are down?\n  yes     nodes register");
   });
 
-  it("prints the location, the problem, a fix, the reason and the source of a finding", async () => {
+  it("prints the location, the problem, advice, the reason and the source of a finding", async () => {
     const { code, out } = await doctor(["-"], failOpenList);
     expect(code).to.equal(1);
     expect(out).to.match(
-      /^warning GWD126-ignore\n {2}-:1:\d+: webhook configmaps\.example\.com .* denies nothing while it does not respond\.\n {4}failurePolicy: Fail\n {2}With failurePolicy Ignore.*\n {2}kubernetes\.io\/docs.*\n/,
+      /^warning GWD126-ignore\n {2}-:1:\d+: webhook configmaps\.example\.com .* denies nothing while it does not respond\.\n {4}If .* failurePolicy to Fail.*\n {2}With failurePolicy Ignore.*\n {2}kubernetes\.io\/docs.*\n/,
     );
     expect(out).to.match(/\n1 webhook, 0 policies: 1 warning\n$/);
   });
@@ -57,6 +57,7 @@ describe("gatewright doctor", () => {
     await runGatewright(["doctor", "published/cert-manager.yaml"], terminal);
     const { out } = await doctor(["published/cert-manager.yaml"]);
     expect(terminal.out().split("\n").length).to.be.above(out.split("\n").length);
+    expect(terminal.out()).not.to.match(/^ {4}[A-Z].{56}/m);
     expect(terminal.out().split(/\s+/)).to.deep.equal(out.split(/\s+/));
   });
 

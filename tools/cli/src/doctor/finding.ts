@@ -26,7 +26,7 @@ export interface Location {
   readonly column?: number;
 }
 
-/** A problem that `gatewright doctor` found in a Kubernetes object, with an explanation and a fix. */
+/** A problem that `gatewright doctor` found in a Kubernetes object, with an explanation and advice. */
 export interface Finding {
   /** Stable id: `GWD101-namespace-status`. Each id has a section in `docs/doctor/checks.md`. */
   readonly id: string;
@@ -38,7 +38,7 @@ export interface Finding {
   readonly why: string;
   /** Source of the facts in `why`: a KEP, a page of Kubernetes' documentation or a file of its source code. */
   readonly source: string;
-  /** Example in YAML that does not have the problem. */
+  /** Advice in one or two sentences. */
   readonly fix: string;
 }
 

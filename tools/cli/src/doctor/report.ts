@@ -34,13 +34,13 @@ export function formatReport(report: Report, paint: Paint, columns?: number): st
   ].join("\n");
 }
 
-/** Formats all findings of a check: the location of each problem, each different fix, and the explanation. */
+/** Formats all findings of a check: the location of each problem, the advice, and the explanation. */
 function formatFindings(findings: readonly Finding[], paint: Paint, columns: number | undefined): string {
   const problems = [...Map.groupBy(findings, ({ fix }) => fix)].map(([fix, group]) => {
     const lines = group.map(
       ({ where, what }) => `  ${wrap(oneLine(`${formatLocation(where)}${what}.`), columns, "    ")}\n`,
     );
-    return `${lines.join("")}${fix.replaceAll(/^/gm, "    ")}\n`;
+    return `${lines.join("")}    ${wrap(oneLine(fix), columns, "    ")}\n`;
   });
   const { severity, id, why, source } = findings[0] as Finding;
   return `${paint(SEVERITY_STYLES[severity], severity.padEnd(7))} ${paint("heading", id)}

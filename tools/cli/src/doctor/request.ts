@@ -95,11 +95,6 @@ export function matchesInterceptorRule(
   return matchRules({ rules: [rule], matchPolicy }, toAdmissionRequest(request), objects) !== undefined;
 }
 
-/** Returns whether a match condition is certainly true for an example request. */
-export function meetsCondition(condition: ParsedCondition, request: Request): boolean {
-  return evaluateMatchConditions([condition], toAdmissionRequest(request), listUnknownData(request)).answer === "yes";
-}
-
 /** Names of the admission request fields that some requests do not have. */
 const OPTIONAL_FIELDS = ["subResource", "requestSubResource", "namespace", "name"];
 

@@ -5,6 +5,7 @@ import { bypasses } from "../../test/doctor/bypasses.ts";
 import {
   createSnapshot,
   type DoctorCase,
+  type Fields,
   getIds,
   rule,
   runChecks,
@@ -77,7 +78,7 @@ describe("inspectWebhooks(snapshot)", () => {
     expect([getSeverity("deployments"), getSeverity("deployments", "daemonsets")]).to.deep.equal(["info", "warning"]);
   });
 
-  it("sorts findings by severity, and adds a location and a fix", () => {
+  it("sorts findings by severity, and adds a location and advice", () => {
     const settings = { failurePolicy: "Ignore", rules: [rule(["pod"], ["CREATE"])] };
     const findings = runChecks([validating(webhook(settings))]);
     expect(findings.map(({ severity }) => severity)).to.deep.equal(["error", "warning"]);
@@ -88,8 +89,26 @@ describe("inspectWebhooks(snapshot)", () => {
         webhook: "configmaps.example.com",
         pointer: "/webhooks/0/rules/0/resources",
       },
-      fix: 'resources: ["pods"]',
     });
+    expect(findings[0]?.fix).to.include('the resource "pods"');
+  });
+
+  it("gives one or two sentences of advice for each finding, and no YAML", () => {
+    const findings = casesWithHealthyServer.flatMap((item) => runChecks(item.objects, item.snapshot, item.served));
+    for (const { id, fix } of [...findings, ...allChecks]) {
+      expect(fix, id).to.match(/^[A-Z][^\n:[{]+\.$/);
+      expect(fix.split(". "), id).to.have.length.at.most(2);
+    }
+  });
+
+  it("names the correction of a typo, but doesn't suggest a name that it doesn't know", () => {
+    const getFix = (invalid: Fields) => runChecks([withRules(invalid)]).find(({ id }) => /^GWD12[1239]/.test(id))?.fix;
+    expect(getFix(rule(["secrets", "job"], ["DELETE"]))).to.include('the API group "batch" and the resource "jobs"');
+    expect(getFix(rule(["secrets"], ["DELETE"], "core"))).to.include('the API group ""');
+    expect(getFix(rule(["cronjobs"], ["DELETE"], "batch", "v1beta1"))).to.include('the version "v1"');
+    expect(getFix({ ...rule(["secrets"], ["DELETE"]), scope: "Cluster" })).to.include('the scope "Namespaced"');
+    expect(getFix(rule(["pods/exec"], ["CREATE"]))).to.include("only CONNECT");
+    expect(getFix(rule(["secrets", "gadgets"], ["DELETE"]))).not.to.include("gadgets");
   });
 
   it("does not throw on invalid objects", () => {

@@ -62,7 +62,7 @@ export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []
   const { interceptors, webhooks, scenarios } = context;
   const checks = allChecks.filter(({ id }) => !skip.some((requested) => matchesId(requested, id)));
   const findings = checks.flatMap((check) => {
-    const { id, severity, why, source, fix = "" } = check;
+    const { id, severity, why, source, fix } = check;
     return [...check.find(context)].map(
       ({ where, what, ...overrides }): Finding => ({ id, severity, where, what, why, source, fix, ...overrides }),
     );

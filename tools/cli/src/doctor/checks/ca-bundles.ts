@@ -38,9 +38,7 @@ export const caBundleChecks: readonly Check[] = [
     title: "caBundle is missing",
     why: "Without caBundle, the API server trusts only public CAs, which don't issue certificates for .svc names. Use --skip if a server or a Job writes the caBundle later.",
     source: CA_BUNDLE_DOCS,
-    fix: `clientConfig:
-  caBundle: LS0tLS1CRUdJTi…   # the CA's PEM in base64, or use cert-manager:
-# metadata: { annotations: { cert-manager.io/inject-ca-from: webhook-system/webhook } }`,
+    fix: "Set caBundle to the base64-encoded PEM certificate of the server's CA. If a CA injector should write it, check that injector instead.",
     *find({ webhooks, snapshot }) {
       for (const webhook of webhooks) {
         if (webhook.client.service === undefined || !hasBlankCaBundle(webhook)) continue;
@@ -60,7 +58,7 @@ export const caBundleChecks: readonly Check[] = [
     title: "invalid caBundle",
     why: "caBundle must contain base64-encoded PEM certificates. The API server accepts other content, but every webhook call then fails. A private key in caBundle is exposed to anyone who can read the webhook configuration.",
     source: CA_BUNDLE_DOCS,
-    fix: "# kubectl create … caBundle: $(base64 -w0 < ca.crt)",
+    fix: "Set caBundle to the CA's PEM certificates, base64-encoded once. If it contained a private key, replace that key.",
     *find(context) {
       for (const { webhook, bundle } of parseBundles(context)) {
         if (bundle.problem === undefined) continue;
@@ -74,7 +72,7 @@ export const caBundleChecks: readonly Check[] = [
     title: "the caBundle has expired",
     why: "The API server does not trust an expired CA, so all webhook calls fail.",
     source: "RFC 5280, section 6.1.3",
-    fix: "caBundle: LS0tLS1CRUdJTi…   # the new CA; keep the old one until all replicas have new certificates",
+    fix: "Add a new CA to caBundle, and reissue the server's certificate with it.",
     *find(context) {
       for (const { webhook, bundle } of parseBundles(context)) {
         const last = findLastToExpire(bundle);
@@ -89,7 +87,7 @@ export const caBundleChecks: readonly Check[] = [
     title: "the caBundle expires soon",
     why: `Unless the CA is renewed, all webhook calls will start failing within ${EXPIRY_WARNING_DAYS} days.`,
     source: "RFC 5280, section 6.1.3",
-    fix: "caBundle: LS0tLS1CRUdJTi…   # the old and new CAs, concatenated",
+    fix: "Add a new CA to caBundle, and then reissue the server's certificate with it. Keep the old CA until all replicas have new certificates.",
     *find(context) {
       for (const { webhook, bundle } of parseBundles(context)) {
         const last = findLastToExpire(bundle);
@@ -107,7 +105,7 @@ export const caBundleChecks: readonly Check[] = [
     title: "the caBundle has no CA",
     why: "If caBundle contains the server certificate instead of its CA, all webhook calls fail after the next renewal.",
     source: "section 4.2.1.9 of RFC 5280; Go's crypto/x509 (Certificate.Verify)",
-    fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issues the certificates, with CA:TRUE",
+    fix: "Add the CA that issues the server's certificates to caBundle. Keep the current certificate until no replica uses it.",
     *find(context) {
       for (const { webhook, bundle } of parseBundles(context)) {
         if (bundle.certificates.length === 0 || bundle.certificates.some(canIssue)) continue;

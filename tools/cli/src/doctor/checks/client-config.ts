@@ -24,8 +24,7 @@ export const clientChecks: readonly Check[] = [
     title: "the webhook URL points to the API server's own machine",
     why: "This only works if the webhook runs on every API server host.",
     source: "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#url",
-    fix: `clientConfig:
-  service: { namespace: webhook-system, name: webhook }`,
+    fix: "Unless the server runs on every API server host, use a Service or a URL that all API servers can reach. Keep the webhook's path.",
     *find({ webhooks }) {
       for (const { webhook, url, description } of listUrlsByOrigin(webhooks)) {
         if (!isLoopback(url.hostname)) continue;

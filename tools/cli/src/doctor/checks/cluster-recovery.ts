@@ -1,7 +1,6 @@
 import { findOutageWarnings } from "@gatewright/kubernetes/registration";
 import { type Check, type CheckContext, createProblem, GOOD_PRACTICES, type Problem } from "../check.ts";
 import { joinExamples } from "../finding.ts";
-import { formatExclusionYaml } from "../fixes.ts";
 import { findBackend } from "../inventory.ts";
 import { createLocation } from "../location.ts";
 import { findRejections, formatRequestWithNamespace, type Rejection } from "../outage/outage-report.ts";
@@ -9,6 +8,9 @@ import { findComputeQuotas } from "../outage/rejected-pods.ts";
 import { getEssentialRequests, getPodRequests, getServerUpkeepRequests } from "../outage/scenarios.ts";
 import type { Request } from "../request.ts";
 import { isValidating } from "../webhooks.ts";
+
+const OWN_NAMESPACE_FIX =
+  "If only trusted users can write to the server's namespace, exclude it by name in the namespaceSelector, and keep the selector's other requirements. Otherwise, move the server to its own namespace first.";
 
 /** Returns whether a request is for Endpoints or EndpointSlices. */
 const isEndpointWrite = ({ resource }: Request): boolean => resource.startsWith("endpoint");
@@ -19,7 +21,6 @@ function createOutageProblem({ webhook, rejected, certainty }: Rejection, conseq
   const description = `${isCertain ? "blocks" : "can block"} ${joinExamples(texts)} during an outage: ${consequence}`;
   return createProblem(webhook, "/failurePolicy", description, {
     severity: isCertain ? "error" : "warning",
-    fix: formatExclusionYaml(webhook, rejected),
   });
 }
 
@@ -47,6 +48,7 @@ export const recoveryChecks: readonly Check[] = [
     title: "a webhook outage blocks the webhook's own pods",
     why: "After an outage, the webhook's own pods cannot start until you delete the webhook configuration.",
     source: GOOD_PRACTICES,
+    fix: OWN_NAMESPACE_FIX,
     find: (context) => findSelfLockouts(context, (request) => !isEndpointWrite(request), "its own pods cannot start"),
   },
   {
@@ -57,6 +59,7 @@ export const recoveryChecks: readonly Check[] = [
       "Nodes, DNS, the network plugin, leader election and authentication need these requests. Without them, the " +
       "API server may never be able to reach the webhook again. The outage table shows the blocked operations.",
     source: `${GOOD_PRACTICES}; KEP-589; KEP-1205`,
+    fix: "If the webhook doesn't need these requests, exclude their namespaces by name or, for cluster-scoped requests, the specific users who send them. Keep the existing selectors and conditions, and don't exempt all system users, because they include every service account.",
     *find(context) {
       const requests = getEssentialRequests(context.scenarios);
       for (const rejection of findRejections(context.webhooks, requests, context)) {
@@ -70,6 +73,7 @@ export const recoveryChecks: readonly Check[] = [
     title: "a webhook outage blocks the webhook's own endpoints",
     why: "After an outage, the EndpointSlices of the webhook's Service cannot be updated, so the API server never calls the new replicas.",
     source: "k8s.io/kubernetes/pkg/controller/endpointslice",
+    fix: OWN_NAMESPACE_FIX,
     find: (context) => findSelfLockouts(context, isEndpointWrite, "its Service gets no new endpoints"),
   },
 ];
@@ -81,12 +85,7 @@ export const quotaChecks: readonly Check[] = [
     title: "a ResourceQuota blocks Pods",
     why: "If a quota limits cpu or memory, the API server rejects Pods that do not specify this resource. Running Pods cannot be replaced. A LimitRange can set default values.",
     source: "kubernetes.io/docs/concepts/policy/resource-quotas/",
-    fix: `apiVersion: v1
-kind: LimitRange
-metadata: { name: defaults, namespace: example }
-spec:
-  limits:
-    - { type: Container, default: { cpu: 500m, memory: 256Mi } }`,
+    fix: "Specify these resources in each container, or add a LimitRange with defaults that suit the namespace's workloads.",
     *find({ objects }) {
       for (const { quota, keys, rejected, mayRejectUnknownPods } of findComputeQuotas(objects)) {
         if (rejected.length === 0 && !mayRejectUnknownPods) continue;
@@ -112,6 +111,7 @@ export const notEnforcedChecks: readonly Check[] = [
     title: "a webhook outage blocks the requests of a plugin in warn or audit mode",
     why: "failurePolicy applies to all plugins of a Gatewright webhook, and defaults to Fail if any of them is enforced. This check requires --config.",
     source: GOOD_PRACTICES,
+    fix: "Move this plugin to a separate webhook without failurePolicy, so that it fails open.",
     *find({ webhooks, snapshot }) {
       for (const endpoint of snapshot.server?.endpoints ?? []) {
         const webhook = webhooks.find(
@@ -119,8 +119,8 @@ export const notEnforcedChecks: readonly Check[] = [
             candidate.name === endpoint.name && isValidating(candidate) === (endpoint.phase === "validate"),
         );
         if (webhook === undefined) continue;
-        for (const { problem, fix } of findOutageWarnings([endpoint])) {
-          yield createProblem(webhook, "/failurePolicy", problem, { fix: `# ${fix}` });
+        for (const { problem } of findOutageWarnings([endpoint])) {
+          yield createProblem(webhook, "/failurePolicy", problem);
         }
       }
     },

@@ -1,5 +1,4 @@
 import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
-import { excludeNamespaces, formatSelectorYaml } from "../fixes.ts";
 import { findBackend } from "../inventory.ts";
 import { findRejections } from "../outage/outage-report.ts";
 import { getPodRequests } from "../outage/scenarios.ts";
@@ -51,13 +50,11 @@ export const cycleChecks: readonly Check[] = [
     title: "webhook servers have a circular startup dependency",
     why: "If both webhook servers are down, for example after a restart of all nodes, neither can start without the other.",
     source: GOOD_PRACTICES,
+    fix: "If only trusted users can write to the other server's namespace, exclude it by name in this webhook's namespaceSelector. Keep the selector's other requirements.",
     *find(context) {
       for (const { blocked, blocker } of findCycles(context)) {
         const description = `must run before the pods of ${getDisplayName(blocked)} can start, and needs these pods itself`;
-        const namespace = blocked.client.service?.namespace ?? "";
-        const selector = excludeNamespaces(blocker.namespaceSelector, [namespace]);
-        const fix = formatSelectorYaml(selector);
-        yield createProblem(blocker, "/namespaceSelector", description, { fix });
+        yield createProblem(blocker, "/namespaceSelector", description);
       }
     },
   },

@@ -1,8 +1,6 @@
-import type { Interceptor, ParsedCondition } from "@gatewright/simulator";
+import type { Interceptor } from "@gatewright/simulator";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
-import { formatConditionsYaml } from "../fixes.ts";
-import { getEssentialNamespaces } from "../outage/scenarios.ts";
-import { createExampleRequest, findMissingField, formatRequest, meetsCondition, type Request } from "../request.ts";
+import { createExampleRequest, findMissingField, formatRequest, type Request } from "../request.ts";
 import { isValidating } from "../webhooks.ts";
 import { findRule } from "./find-rule.ts";
 
@@ -44,21 +42,6 @@ function describeRequest(request: Request): string {
   return isDeleteCollection ? `${formatRequest(request)} of a collection` : formatRequest(request);
 }
 
-/**
- * Returns the condition to suggest instead of one that reads labels or annotations. The suggestion selects namespaces
- * by name, which users cannot change.
- */
-function toNamespaceCondition(
-  condition: ParsedCondition,
-  essentialNamespaces: readonly string[],
-): Pick<ParsedCondition, "name" | "expression"> {
-  // A condition is opt-in unless it is certainly true for a Pod without labels or annotations.
-  const isOptIn = !meetsCondition(condition, createExampleRequest("v1/pods"));
-  const names = isOptIn ? ["my-namespace"] : essentialNamespaces;
-  const inNamespaces = `has(request.namespace) && request.namespace in ${JSON.stringify(names)}`;
-  return { name: condition.name, expression: isOptIn ? inNamespaces : `!(${inNamespaces})` };
-}
-
 export const conditionChecks: readonly Check[] = [
   {
     id: "GWD114-condition-by-labels",
@@ -66,24 +49,15 @@ export const conditionChecks: readonly Check[] = [
     title: "a match condition reads labels or annotations",
     why: "If a match condition reads labels or annotations, users who can set them can bypass the webhook.",
     source: "Kubernetes KEP-3716",
-    *find({ interceptors, scenarios }) {
+    fix: "If users must not be able to opt out, protect these labels or annotations with another webhook or policy, or stop testing them here. Keep the other tests, and any exclusion that the cluster needs during an outage.",
+    *find({ interceptors }) {
       for (const interceptor of interceptors.filter(isValidating)) {
         for (const condition of interceptor.matchConditions) {
           const { name, expression, pointer } = condition;
           // Ignore a namespace's name label, which users can't change.
           if (!USER_CONTROLLED_METADATA.test(expression.replaceAll(NAMESPACE_NAME_LABEL_ACCESS, ""))) continue;
           const description = `has the match condition ${name}, which uses labels or annotations that users can set`;
-          // A replacement would drop the expression's other exclusions, which the cluster may need in an outage.
-          if (/\b(?:request|authorizer)\.|\.(?:name|namespace|spec)\b/.test(expression)) {
-            const fix = `# Remove the test of labels or annotations from ${name}, and keep its other tests.`;
-            yield createProblem(interceptor, pointer, description, { fix });
-            continue;
-          }
-          const replacement = toNamespaceCondition(condition, getEssentialNamespaces(scenarios));
-          const fix = formatConditionsYaml(
-            interceptor.matchConditions.map((candidate) => (candidate === condition ? replacement : candidate)),
-          );
-          yield createProblem(interceptor, pointer, description, { fix });
+          yield createProblem(interceptor, pointer, description);
         }
       }
     },
@@ -95,9 +69,7 @@ export const conditionChecks: readonly Check[] = [
     why: "Some requests have no subResource, namespace or name. For example, an object with generateName has no name yet. With failurePolicy Fail, the API server rejects requests if a match condition reads a missing field.",
     source:
       "k8s.io/api/admission/v1/types.go; k8s.io/apiserver/pkg/registry/generic/registry/store.go (DeleteCollection); KEP-3716",
-    fix: `matchConditions:
-  - name: not-the-leader
-    expression: '!(has(request.name) && request.name == "leader")'`,
+    fix: "Test the field with has() before you read it, and make the condition true for requests without it if they must be checked. Keep the rest of the expression and the other conditions.",
     *find(context) {
       for (const interceptor of context.interceptors) {
         const requests = listMatchingExamples(interceptor, context);

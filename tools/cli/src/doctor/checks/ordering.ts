@@ -15,7 +15,7 @@ export const orderingChecks: readonly Check[] = [
     title: "a mutating webhook does not see later changes",
     why: "With reinvocationPolicy Never, a webhook does not see containers, volumes or labels that later webhooks add.",
     source: REINVOCATION_DOCS,
-    fix: "reinvocationPolicy: IfNeeded",
+    fix: "If the webhook must see later changes and is idempotent, set reinvocationPolicy to IfNeeded.",
     *find(context) {
       const podCreation = createExampleRequest("v1/pods");
       const mutators = listMutators(context).filter((webhook) => findRule([webhook], podCreation, context));
@@ -35,7 +35,7 @@ export const orderingChecks: readonly Check[] = [
     title: "a mutating webhook receives DELETE or CONNECT",
     why: "DELETE requests have no object to change, and CONNECT requests have only options. If a mutating webhook returns a patch for DELETE, the request fails, even with failurePolicy Ignore.",
     source: "k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go",
-    fix: "operations: [CREATE, UPDATE]",
+    fix: "If the webhook does nothing for DELETE and CONNECT, leave them out of this rule, and keep its other operations. If it needs them, make sure that it returns no patch for DELETE.",
     *find(context) {
       for (const webhook of listMutators(context)) {
         const rule = webhook.rules.find(({ operations }) =>

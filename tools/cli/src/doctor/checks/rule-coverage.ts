@@ -1,10 +1,7 @@
 import { isCustomGroup } from "@gatewright/core/k8s";
-import type { Interceptor, InterceptorRule } from "@gatewright/simulator";
+import type { InterceptorRule } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
-import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
-import { formatExclusionYaml, formatRuleYaml } from "../fixes.ts";
-import { findRejections } from "../outage/outage-report.ts";
-import { getEssentialRequests } from "../outage/scenarios.ts";
+import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { createExampleRequest, type Request } from "../request.ts";
 import { isNotEnforced, isValidating, isWebhook } from "../webhooks.ts";
 import { findRule, groupByServer, listNamedResources } from "./find-rule.ts";
@@ -25,14 +22,6 @@ function supportsUpdate(group: string, resource: string): boolean {
   return !REVIEW_GROUPS.includes(group) && resource !== "bindings";
 }
 
-/** Returns `failurePolicy: Fail`. To prevent a lockout, it excludes the essential requests that `Fail` would block. */
-function createFailClosedFix(interceptor: Interceptor, essential: readonly Request[], context: CheckContext): string {
-  // A policy has no server that could be down, so it needs no exclusions.
-  const failingClosed = isWebhook(interceptor) ? [{ ...interceptor, failurePolicy: "Fail" }] : [];
-  const rejected = findRejections(failingClosed, essential, context).flatMap((rejection) => rejection.rejected);
-  return ["failurePolicy: Fail", formatExclusionYaml(interceptor, rejected)].join("\n").trimEnd();
-}
-
 export const coverageChecks: readonly Check[] = [
   {
     id: "GWD124-update",
@@ -41,7 +30,7 @@ export const coverageChecks: readonly Check[] = [
     why: "The webhook receives no updates, so users can create an allowed object and then change it. In pods, users can change only a few fields, such as labels, annotations and images.",
     source:
       "kubernetes.io/docs/concepts/security/multi-tenancy/; k8s.io/kubernetes/pkg/apis/core/validation (ValidatePodUpdate)",
-    fix: "operations: [CREATE, UPDATE]",
+    fix: "If the webhook checks fields that can change, add UPDATE to this rule, and keep its other operations. Its handler should allow updates that leave those fields unchanged, so that existing objects aren't blocked.",
     *find(context) {
       for (const interceptors of groupByServer(context)) {
         const reported = new Set<string>();
@@ -71,7 +60,7 @@ export const coverageChecks: readonly Check[] = [
     title: "pods bypass the webhook",
     why: "Users can bypass a rule for Deployments by creating a Pod or a Job. If the webhook receives only one kind of workload, the severity is only info, because the rule may concern that kind itself, such as its labels or replicas.",
     source: "kubernetes.io/docs/concepts/security/pod-security-admission/ (workload resources)",
-    fix: formatRuleYaml(["CREATE"], ["pods"]),
+    fix: "If the webhook checks pod templates, add a rule for CREATE of pods, and keep the existing rules. First make its handler support Pods, and exclude the namespaces that must recover without it, including its own.",
     *find(context) {
       for (const interceptors of groupByServer(context)) {
         if (findRule(interceptors, createExampleRequest("v1/pods"), context) !== undefined) continue;
@@ -96,18 +85,12 @@ export const coverageChecks: readonly Check[] = [
       "response in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these " +
       "requests instead.",
     source: GOOD_PRACTICES,
-    fix: "failurePolicy: Fail",
+    fix: "If no request may go unchecked, set failurePolicy to Fail, and keep the existing exclusions. Before you apply the change, run gatewright doctor on it to see what an outage would block.",
     *find(context) {
-      const serverStartups = context.scenarios.filter(({ id }) => id.startsWith("serving-pods:"));
-      const essential = [
-        ...getEssentialRequests(context.scenarios),
-        ...serverStartups.flatMap(({ requests }) => requests),
-      ];
       for (const interceptor of context.interceptors.filter(isValidating)) {
         if (interceptor.failurePolicy !== "Ignore" || isNotEnforced(interceptor)) continue;
         const failure = isWebhook(interceptor) ? "it does not respond" : "its expressions fail";
-        const fix = createFailClosedFix(interceptor, essential, context);
-        yield createProblem(interceptor, "/failurePolicy", `denies nothing while ${failure}`, { fix });
+        yield createProblem(interceptor, "/failurePolicy", `denies nothing while ${failure}`);
       }
     },
   },
@@ -117,12 +100,7 @@ export const coverageChecks: readonly Check[] = [
     title: "the policy has no binding",
     why: "A ValidatingAdmissionPolicy has no effect without a ValidatingAdmissionPolicyBinding.",
     source: "Kubernetes KEP-3488",
-    fix: `apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata: { name: no-node-ports }
-spec:
-  policyName: no-node-ports
-  validationActions: [Deny]`,
+    fix: "If the policy should be active, create a ValidatingAdmissionPolicyBinding for it. Start with the Warn or Audit action to see what it would deny.",
     *find({ interceptors, objects }) {
       const kind = "ValidatingAdmissionPolicyBinding";
       if (objects.unread.has(kind)) return;
@@ -141,7 +119,7 @@ spec:
     title: "a webhook outage blocks requests unnecessarily",
     why: "This webhook never denies requests, because all its plugins only warn or audit. With failurePolicy Fail, a webhook outage still blocks requests.",
     source: "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/",
-    fix: "failurePolicy: Ignore   # or remove it: this is the default for such a webhook",
+    fix: "Remove failurePolicy from this webhook in the Gatewright configuration. It then fails open until you enforce one of its plugins.",
     *find({ interceptors }) {
       for (const interceptor of interceptors) {
         if (interceptor.failurePolicy !== "Fail" || !isNotEnforced(interceptor)) continue;

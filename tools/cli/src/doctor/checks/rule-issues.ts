@@ -85,6 +85,7 @@ function checkResource(
 
 /** Converts the issue of one resource pattern into an issue of its rule, with the corrected fields of the rule. */
 function toRuleIssue({ problem, severity, correction }: ResourceIssue, rule: AnyRule, pattern: string): RuleIssue {
+  if (Object.keys(correction).length === 0) return { field: "resources", problem, severity, instead: {} };
   const [resource = "", subresource] = pattern.split("/");
   const instead: { apiGroups?: string[]; apiVersions?: string[]; resources?: string[] } = {};
   let field: RuleIssue["field"] = "resources";

@@ -1,7 +1,6 @@
 import { matchesResource, toResourceKey } from "@gatewright/core/k8s";
 import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { joinExamples } from "../finding.ts";
-import { formatRuleYaml } from "../fixes.ts";
 import type { Inventory } from "../inventory.ts";
 import { createExampleRequest, matchesInterceptorRule, type Request } from "../request.ts";
 import { getPreferredVersions, listRules } from "./find-rule.ts";
@@ -9,6 +8,8 @@ import { findRuleIssues, type RuleIssue } from "./rule-issues.ts";
 
 const API_REFERENCE =
   "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
+
+const OPERATIONS_FIX = "In this rule, list the supported operations that you want to check, and keep the other rules.";
 
 /** Returns an example request for each resource and subresource, in each of its preferred versions. */
 function listServedRequests(objects: Inventory): Request[] {
@@ -19,6 +20,22 @@ function listServedRequests(objects: Inventory): Request[] {
       return ["", ...served.subresources].map((subresource) => ({ ...request, subresource }));
     }),
   );
+}
+
+/** Describes the probable correction of a rule. Returns undefined if none is known. */
+function describeCorrection(instead: RuleIssue["instead"]): string | undefined {
+  const { apiGroups = [], apiVersions = [], resources = [], operations, scope } = instead;
+  if (operations !== undefined) {
+    return `These resources support only ${operations.join(", ")}. ${OPERATIONS_FIX}`;
+  }
+  if (scope !== undefined) return `If the rule's resources are correct, use the scope "${scope}".`;
+  const names = [
+    ...apiGroups.map((group) => `the API group "${group}"`),
+    ...apiVersions.map((version) => `the version "${version}"`),
+    ...resources.map((resource) => `the resource "${resource}"`),
+  ];
+  if (names.length === 0) return undefined;
+  return `If this is a typo or an outdated name, use ${names.join(" and ")}. Keep the rule's other resources, in a separate rule if their group or version differs.`;
 }
 
 /** Creates a check that reports issues in certain fields of webhook rules, such as unknown resources. */
@@ -33,9 +50,8 @@ function createRuleIssueCheck(fields: readonly RuleIssue["field"][], check: Omit
         const issues = findRuleIssues(rule, objects.resources);
         for (const { field, problem, instead, severity } of issues) {
           if (!fields.includes(field)) continue;
-          const fix = Object.entries(instead).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
           const pointer = `${rule.pointer}/${field}`;
-          const overrides = { severity, ...(fix.length > 0 && { fix: fix.join("\n") }) };
+          const overrides = { severity, fix: describeCorrection(instead) ?? check.fix };
           yield createProblem(interceptor, pointer, `has an invalid rule: ${problem}`, overrides);
         }
       }
@@ -50,7 +66,7 @@ export const ruleChecks: readonly Check[] = [
     title: "matchPolicy Exact excludes other versions",
     why: "With matchPolicy Exact, a rule for autoscaling/v2 does not match requests for autoscaling/v1.",
     source: `${API_REFERENCE} (matchPolicy)`,
-    fix: "matchPolicy: Equivalent",
+    fix: "Set matchPolicy to Equivalent, unless another webhook handles the other versions. Keep the rules, because the API server converts requests to a version that they list.",
     *find({ interceptors, objects }) {
       const requests = listServedRequests(objects);
       for (const { interceptor, rule } of listRules(interceptors)) {
@@ -78,7 +94,7 @@ export const ruleChecks: readonly Check[] = [
     title: "the version does not exist",
     why: "The rule never matches, because the API server does not serve this API version.",
     source: "kubernetes.io/docs/reference/using-api/deprecation-guide/",
-    fix: formatRuleYaml(["CREATE", "UPDATE"], ["ingresses"], "networking.k8s.io", "v1"),
+    fix: "Use a version that the cluster serves, if the webhook supports it. Keep the rule's other resources.",
   }),
   createRuleIssueCheck(["apiGroups", "resources"], {
     id: "GWD122-unknown-resource",
@@ -86,7 +102,7 @@ export const ruleChecks: readonly Check[] = [
     title: "the resource does not exist",
     why: "The rule never matches. Use the lowercase plural name: pods, not Pod. Subresources such as pods/eviction use the API group of their parent resource.",
     source: `${API_REFERENCE} (rules)`,
-    fix: formatRuleYaml(["CREATE"], ["pods", "pods/eviction"]),
+    fix: "Compare the name with the output of kubectl api-resources, and remove it only if none of your clusters sends admission requests for it. Keep the rule's other resources.",
   }),
   createRuleIssueCheck(["scope"], {
     id: "GWD123-scope",
@@ -94,12 +110,7 @@ export const ruleChecks: readonly Check[] = [
     title: "the rule's scope excludes its resources",
     why: "The scope Namespaced excludes cluster-scoped resources, including Namespaces. Cluster excludes all others.",
     source: `${API_REFERENCE} (rules.scope)`,
-    fix: `rules:
-  - apiGroups: [""]
-    apiVersions: [v1]
-    operations: [CREATE, UPDATE]
-    resources: [namespaces]
-    scope: Cluster`,
+    fix: "If the rule's resources are correct, change its scope to theirs.",
   }),
   createRuleIssueCheck(["operations"], {
     id: "GWD129-operations",
@@ -107,7 +118,7 @@ export const ruleChecks: readonly Check[] = [
     title: "the resource does not support the operation",
     why: "Objects support CREATE, UPDATE and DELETE. The subresources exec, attach, portforward and proxy support CONNECT; eviction, binding and token support CREATE; other subresources support UPDATE.",
     source: `${API_REFERENCE} (rules.operations)`,
-    fix: formatRuleYaml(["CONNECT"], ["pods/exec", "pods/attach"]),
+    fix: OPERATIONS_FIX,
   }),
 ];
 
@@ -118,11 +129,7 @@ export const wildcardChecks: readonly Check[] = [
     title: "a webhook with failurePolicy Fail receives all resources",
     why: "An outage of this webhook blocks Leases, EndpointSlices and all future custom resources.",
     source: GOOD_PRACTICES,
-    fix: `rules:
-  - apiGroups: ["", apps]
-    apiVersions: ["*"]
-    operations: [CREATE, UPDATE]
-    resources: [pods, deployments]`,
+    fix: "If the webhook needs only some resources, list all of them instead of the wildcard. Keep the wildcard if they can change at runtime, as in a policy engine.",
     *find({ webhooks }) {
       for (const webhook of webhooks) {
         const rule = webhook.rules.find(
@@ -143,7 +150,7 @@ export const emptyRuleChecks: readonly Check[] = [
     title: "the webhook has no rules",
     why: "The API server never calls a webhook without rules. Knative, Tekton and others add their rules at startup, so this is only a warning when you check files.",
     source: `${API_REFERENCE} (rules)`,
-    fix: formatRuleYaml(["CREATE"], ["pods"]),
+    fix: "Unless the server adds its rules at startup, add rules for the requests that it handles.",
     *find({ webhooks, objects }) {
       const severity = objects.complete ? "error" : "warning";
       for (const webhook of webhooks) {

@@ -3,9 +3,7 @@ import { formatSelector, type Interceptor, type NamedObject, type Selector, toSe
 import { getPath } from "@gatewright/simulator/unstructured";
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
 import type { Location } from "../finding.ts";
-import { excludeNamespaces, formatConditionsYaml, formatSelectorYaml } from "../fixes.ts";
 import { createLocation, getLocation } from "../location.ts";
-import { getEssentialNamespaces } from "../outage/scenarios.ts";
 import { createExampleRequest, formatRequest, matchesInterceptorRule, type Request } from "../request.ts";
 import { getDisplayName, isValidating, isWebhook } from "../webhooks.ts";
 import { findRule } from "./find-rule.ts";
@@ -38,8 +36,7 @@ function* findBypassableSelectors(context: CheckContext, field: SelectorField): 
     if (receivesOnlyGroup(interceptor, "authentication.k8s.io")) continue;
     const subject = getDisplayName(interceptor);
     const where = getLocation(interceptor, getSelectorPointer(interceptor, field));
-    const fix = createSelectByNameFix(interceptor, context);
-    yield* checkSelector(field, interceptor[field], { where, subject, fix });
+    yield* checkSelector(field, interceptor[field], { where, subject });
     if (!isWebhook(interceptor)) yield* checkBindings(interceptor, field, context);
   }
 }
@@ -62,11 +59,8 @@ function* checkBindings(policy: Interceptor, field: SelectorField, context: Chec
     const { sourceObject, name } = binding;
     const where = createLocation(sourceObject, `${BINDING_KIND}/${name}`, `/spec/matchResources/${field}`);
     const selector = getSelector(binding, field);
-    // The fix replaces this selector of the binding, so derive it from that selector alone, not from the policy's.
-    const selectors = { namespaceSelector: [], objectSelector: [], [field]: selector };
-    const fix = createSelectByNameFix({ ...policy, ...selectors }, context);
     const subject = `${getDisplayName(policy)}, bound by ${name},`;
-    yield* checkSelector(field, selector, { where, subject, fix });
+    yield* checkSelector(field, selector, { where, subject });
   }
 }
 
@@ -77,7 +71,7 @@ function* checkBindings(policy: Interceptor, field: SelectorField, context: Chec
 function checkSelector(
   field: SelectorField,
   selector: Selector,
-  { where, subject, fix }: { where: Location; subject: string; fix: string },
+  { where, subject }: { where: Location; subject: string },
 ): Problem[] {
   const isObjectSelector = field === "objectSelector";
   // Ignore a namespace's name label, which users can't change.
@@ -86,71 +80,12 @@ function checkSelector(
   const excluded = isObjectSelector ? "an object" : "a namespace";
   const how = isOptIn(userControlled) ? "without these labels" : "with another label";
   const what = `${subject} selects ${formatSelector(userControlled)}: ${excluded} ${how} is excluded`;
-  return [{ where, what, fix }];
-}
-
-/**
- * Returns a fix that selects namespaces by name, which users can't change. The fix doesn't make an outage of the
- * webhook block any additional cluster operation.
- */
-function createSelectByNameFix(interceptor: Interceptor, context: CheckContext): string {
-  const { namespaceSelector, objectSelector } = interceptor;
-  const byLabel = namespaceSelector.filter(({ key }) => key !== NAME_LABEL);
-  const clearObjectSelector = objectSelector.length > 0 ? ["objectSelector: {}"] : [];
-  const selectByName = isOptIn([...byLabel, ...objectSelector])
-    ? createOptInFix(interceptor, byLabel, context)
-    : createOptOutFix(interceptor, context);
-  return [...clearObjectSelector, selectByName].join("\n");
-}
-
-/**
- * Returns a fix that lists the namespaces that have opted in. Uses a placeholder if none is known, or if objects opt in
- * themselves.
- *
- * @param byLabel - the requirements of the namespaceSelector for labels other than the name
- */
-function createOptInFix(interceptor: Interceptor, byLabel: Selector, context: CheckContext): string {
-  const { selected } = partitionNamespaces(interceptor.namespaceSelector, context);
-  const values = isOptIn(byLabel) && selected.length > 0 ? selected : ["my-namespace"];
-  const lines = [formatSelectorYaml([{ key: NAME_LABEL, operator: "In", values }])];
-  // A namespaceSelector doesn't apply to cluster-scoped objects, so select those with a match condition.
-  if (interceptor.objectSelector.length > 0 && matchesClusterScopedRequests(interceptor, context)) {
-    const expression = 'has(request.namespace) || has(request.name) && request.name in ["my-name"]';
-    lines.push(formatConditionsYaml([...interceptor.matchConditions, { name: "by-name", expression }]));
-  }
-  return lines.join("\n");
-}
-
-/** Returns a fix that excludes the namespaces that have opted out, and those that the cluster needs to recover. */
-function createOptOutFix({ namespaceSelector }: Interceptor, context: CheckContext): string {
-  const byName = namespaceSelector.filter(({ key }) => key === NAME_LABEL);
-  const { unselected } = partitionNamespaces(namespaceSelector, context);
-  return formatSelectorYaml(excludeNamespaces(byName, [...getEssentialNamespaces(context.scenarios), ...unselected]));
-}
-
-/** Splits the names of the known namespaces by whether the selector matches them. */
-function partitionNamespaces(
-  selector: Selector,
-  { objects }: CheckContext,
-): Record<"selected" | "unselected", string[]> {
-  const namespaces = objects.list("Namespace").map(({ name }) => name);
-  const { selected = [], unselected = [] } = Object.groupBy(namespaces, (name) =>
-    matchesLabels(selector, objects.getNamespaceLabels(name)) ? "selected" : "unselected",
-  );
-  return { selected, unselected };
+  return [{ where, what }];
 }
 
 /** Returns whether a selector excludes objects that have no labels. */
 function isOptIn(selector: Selector): boolean {
   return !matchesLabels(selector, {});
-}
-
-/** Returns whether the rules match a cluster-scoped request of the outage table, other than one for a Namespace. */
-function matchesClusterScopedRequests(interceptor: Interceptor, context: CheckContext): boolean {
-  return context.scenarios
-    .flatMap(({ requests }) => requests)
-    .filter(({ namespace, resource }) => namespace === "" && resource !== "namespaces")
-    .some((request) => findRule([interceptor], request, context) !== undefined);
 }
 
 /** Returns whether a rule names the Pod subresource of a request, but the objectSelector excludes the request. */
@@ -173,6 +108,7 @@ export const selectorChecks: readonly Check[] = [
     title: "the objectSelector never matches evictions, bindings and connections",
     why: "The objectSelector applies to the request's object, not to the pod. Evictions and Bindings usually have no labels; the options of exec, attach, portforward and proxy cannot have labels.",
     source: "k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/object/matcher.go",
+    fix: "If the webhook needs these requests, move their rules to a separate webhook without an objectSelector, whose handler looks up the pod's labels. Keep the namespaceSelector in both webhooks, and the objectSelector for the other rules.",
     *find(context) {
       for (const interceptor of context.interceptors) {
         if (interceptor.objectSelector.length === 0) continue;
@@ -184,7 +120,6 @@ export const selectorChecks: readonly Check[] = [
           interceptor,
           getSelectorPointer(interceptor, "objectSelector"),
           `never receives ${requests}, because these objects do not match ${selector}`,
-          { fix: createSelectByNameFix(interceptor, context) },
         );
       }
     },
@@ -195,6 +130,7 @@ export const selectorChecks: readonly Check[] = [
     title: "users can bypass the objectSelector",
     why: "Users control the labels on their objects, so they can opt out of the webhook. Use --skip if your software ignores the excluded objects.",
     source: `${MATCHING_DOCS} ("Matching requests: objectSelector")`,
+    fix: "If users must not be able to opt out, enforce these labels with another webhook or policy. Keep the selector if the software ignores other objects, or needs the exclusion to recover from an outage.",
     find: (context) => findBypassableSelectors(context, "objectSelector"),
   },
   {
@@ -203,6 +139,7 @@ export const selectorChecks: readonly Check[] = [
     title: "users can relabel a namespace to bypass the webhook",
     why: "For CREATE and UPDATE of a Namespace, the namespaceSelector applies to the labels in the request. Users who can write the namespace can set any label except kubernetes.io/metadata.name.",
     source: "k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/namespace/matcher.go",
+    fix: "If untrusted users can write namespaces, protect these labels with a separate webhook or policy that doesn't select by them. Keep this selector for the other rules.",
     *find(context) {
       for (const interceptor of context.interceptors) {
         const keys = interceptor.namespaceSelector.map(({ key }) => key).filter((key) => key !== NAME_LABEL);
@@ -216,7 +153,6 @@ export const selectorChecks: readonly Check[] = [
           interceptor,
           getSelectorPointer(interceptor, "namespaceSelector"),
           `receives namespaces, but users can bypass it with the labels ${keys.join(", ")}`,
-          { fix: createSelectByNameFix(interceptor, context) },
         );
       }
     },
@@ -227,6 +163,7 @@ export const selectorChecks: readonly Check[] = [
     title: "the namespaceSelector uses labels that users can set",
     why: "Users who can label a namespace can exclude its objects from the webhook. Use --skip if another webhook protects the label, for example Gatewright with the namespace-tenancy plugin and protectedKeys.",
     source: `${MATCHING_DOCS} ("Matching requests: namespaceSelector")`,
+    fix: "If untrusted users can create or label namespaces, protect these labels with another webhook or policy. Keep an opt-in label, because a list of names would leave new namespaces unchecked.",
     find: (context) => findBypassableSelectors(context, "namespaceSelector"),
   },
 ];

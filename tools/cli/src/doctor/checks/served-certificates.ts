@@ -10,7 +10,7 @@ import type { Webhook } from "../webhooks.ts";
 const EXPIRY_WARNING_DAYS = 14;
 const MIN_RSA_BITS = 2048;
 
-const RENEWAL_FIX = "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself";
+const RENEWAL_FIX = "Renew the certificate. A Gatewright server with tls.secret does this itself.";
 
 interface ServedCertificate {
   readonly webhook: Webhook;
@@ -64,7 +64,7 @@ export const servedCertificateChecks: readonly Check[] = [
     title: "the API server does not trust the webhook's certificate",
     why: "All webhook calls fail with an x509 error.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go's crypto/x509 (Certificate.Verify)",
-    fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issued the server's certificate",
+    fix: "Add the CA that issued the server's certificate to caBundle, or reissue the certificate if it's invalid. Keep the CAs that other replicas still use.",
     // Check every webhook, because the webhooks of one server can each have a different `caBundle`.
     find: (context) => findRejectedCertificates(listCertificatesByWebhook(context), context.now, ["issuer", "content"]),
   },
@@ -74,7 +74,7 @@ export const servedCertificateChecks: readonly Check[] = [
     title: "the webhook's certificate does not match its hostname",
     why: "The certificate needs the subject alternative name SERVICE.NAMESPACE.svc. The API server ignores the Common Name.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go 1.15 release notes (crypto/x509)",
-    fix: "# in the cert-manager Certificate\ndnsNames: [webhook.webhook-system.svc]",
+    fix: "Reissue the certificate with the webhook's hostname as a subject alternative name, and keep its other names.",
     find: (context) => findRejectedCertificates(listCertificatesByServer(context), context.now, ["name"]),
   },
   {
@@ -109,7 +109,7 @@ export const servedCertificateChecks: readonly Check[] = [
     title: "short RSA key",
     why: "RSA keys need at least 2048 bits. ECDSA P-256 is ten times faster.",
     source: "crypto/rsa (Go 1.24 release notes); NIST SP 800-57",
-    fix: "privateKey: { algorithm: ECDSA, size: 256 }",
+    fix: "Reissue the certificate with an ECDSA P-256 key, or with an RSA key of at least 2048 bits.",
     *find(context) {
       for (const { webhook, leaf } of listCertificatesByServer(context)) {
         const { asymmetricKeyType, asymmetricKeyDetails } = leaf.publicKey;

@@ -100,8 +100,7 @@ export const serviceChecks: readonly Check[] = [
     title: "the Service does not exist",
     why: "All webhook calls fail.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; k8s.io/apiserver/pkg/util/proxy/proxy.go",
-    fix: `clientConfig:
-  service: { namespace: webhook-system, name: webhook, port: 443 }`,
+    fix: "Create the Service, or correct its name and namespace in clientConfig. If the software was uninstalled, delete its webhook configuration.",
     *find(context) {
       for (const { webhook, reference, service, title } of listServiceBackends(context)) {
         if (service !== undefined || !context.objects.knowsAllServices(reference.namespace)) continue;
@@ -117,9 +116,7 @@ export const serviceChecks: readonly Check[] = [
     title: "the Service does not expose the port",
     why: "clientConfig.service.port is the port of the Service, not of the container. The default is 443.",
     source: CLIENT_CONFIG_DOCS,
-    fix: `# in the Service
-ports:
-  - { name: https, port: 443, targetPort: https }`,
+    fix: "Make clientConfig.service.port match a port of the Service, and its targetPort a port of the container. Keep the Service's other ports.",
     *find(context) {
       for (const { webhook, reference, service, workloads, title } of listServiceBackends(context)) {
         const problem = service && findPortProblem(service, reference.port, workloads);
@@ -134,7 +131,7 @@ ports:
     title: "the Service has no ready pod",
     why: "All webhook calls fail.",
     source: "k8s.io/apiserver/pkg/util/proxy/proxy.go (ResolveEndpoint)",
-    fix: "# check the pods of the Service and their readiness probes with kubectl describe",
+    fix: "Check the Service's pods and their readiness probes with kubectl describe.",
     *find(context) {
       for (const { webhook, service, title } of listServiceBackends(context)) {
         if (service === undefined) continue;
@@ -149,9 +146,7 @@ ports:
     title: "the Service selects no pods",
     why: "A Service without pods has no endpoint, so all webhook calls fail.",
     source: "kubernetes.io/docs/concepts/services-networking/service/",
-    fix: `# in the Service: labels of the Deployment's template
-selector:
-  app.kubernetes.io/name: webhook`,
+    fix: "Make the Service's selector match the labels in the server's pod template.",
     *find(context) {
       for (const { service, workloads, title } of listServiceBackends(context)) {
         if (service === undefined || workloads.length > 0) continue;
@@ -176,7 +171,7 @@ selector:
     title: "a webhook with failurePolicy Fail has one replica",
     why: "All matching requests fail while the webhook's only replica restarts or moves to another node.",
     source: GOOD_PRACTICES,
-    fix: "replicas: 2",
+    fix: "If the server supports several replicas, run at least two.",
     *find(context) {
       for (const [workload, webhook] of findFailClosedWorkloads(context)) {
         if (workload.replicas === undefined || workload.replicas > 1) continue;
@@ -193,13 +188,7 @@ selector:
     title: "a webhook with failurePolicy Fail has no PodDisruptionBudget",
     why: "If several nodes are drained, all webhook replicas can be evicted at once.",
     source: "kubernetes.io/docs/tasks/run-application/configure-pdb/",
-    fix: `apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata: { name: webhook, namespace: webhook-system }
-spec:
-  minAvailable: 1
-  selector:
-    matchLabels: { app.kubernetes.io/name: webhook }`,
+    fix: "Add a PodDisruptionBudget for the server's pods that keeps at least one available, and still allows one to be evicted.",
     *find(context) {
       for (const [workload, webhook] of findFailClosedWorkloads(context)) {
         if (workload.replicas === undefined || workload.replicas < 2) continue;

@@ -1,5 +1,4 @@
 import { type Check, createProblem } from "../check.ts";
-import { formatRuleYaml } from "../fixes.ts";
 import { createExampleRequest, formatRequest, type Request } from "../request.ts";
 import { findRule, groupByServer } from "./find-rule.ts";
 
@@ -14,7 +13,7 @@ interface Bypass {
 function createSubresourceCheck({
   bypasses,
   ...check
-}: Omit<Check, "find" | "fix"> & { readonly bypasses: readonly Bypass[] }): Check {
+}: Omit<Check, "find"> & { readonly bypasses: readonly Bypass[] }): Check {
   return {
     ...check,
     *find(context) {
@@ -22,10 +21,8 @@ function createSubresourceCheck({
         for (const { guarded, bypass } of bypasses) {
           const match = findRule(interceptors, guarded, context);
           if (match === undefined || findRule(interceptors, bypass, context) !== undefined) continue;
-          const { operation, resource, subresource, group, version } = bypass;
-          const fix = formatRuleYaml([operation], [`${resource}/${subresource}`], group, version);
           const description = `receives ${formatRequest(guarded)}, but not ${formatRequest(bypass)}`;
-          yield createProblem(match.interceptor, match.rule.pointer, description, { fix });
+          yield createProblem(match.interceptor, match.rule.pointer, description);
         }
       }
     },
@@ -44,6 +41,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "updates to namespaces/status bypass the webhook",
     why: "Updates to namespaces/status can also change a namespace's labels, annotations and ownerReferences.",
     source: "k8s.io/kubernetes/pkg/registry/core/namespace/strategy.go (namespaceStatusStrategy)",
+    fix: "If the webhook protects the metadata of namespaces, add a rule for UPDATE of namespaces/status, and keep the existing rules. Exempt the namespace controller from the new rule, or an outage will block namespace deletion.",
     bypasses: [
       {
         guarded: createExampleRequest("v1/namespaces", update),
@@ -57,6 +55,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "updates to namespaces/finalize bypass the webhook",
     why: "Updates to namespaces/finalize can also change a namespace's labels, annotations and ownerReferences.",
     source: "k8s.io/kubernetes/pkg/registry/core/namespace/strategy.go (namespaceFinalizeStrategy)",
+    fix: "If the webhook protects the metadata of namespaces, add a rule for UPDATE of namespaces/finalize, and keep the existing rules. Exempt the namespace controller from the new rule, or an outage will block namespace deletion.",
     bypasses: [
       {
         guarded: createExampleRequest("v1/namespaces", update),
@@ -70,6 +69,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "new containers in running pods bypass the webhook",
     why: "kubectl debug uses pods/ephemeralcontainers to add containers with any image and securityContext to running pods.",
     source: "Kubernetes KEP-277",
+    fix: "If the webhook checks images or security settings, make it check ephemeral containers too, add a rule for UPDATE of pods/ephemeralcontainers, and keep the existing rules. This doesn't apply to rules about probes, resources or the namespace, such as required-probes, required-resources and no-default-namespace, so use --skip GWD103 for those.",
     bypasses: [
       { guarded: createExampleRequest("v1/pods"), bypass: createExampleRequest("v1/pods/ephemeralcontainers", update) },
     ],
@@ -80,6 +80,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "evictions bypass the webhook",
     why: "kubectl drain and autoscalers delete pods with a CREATE of pods/eviction. Webhooks receive no DELETE for evicted pods.",
     source: "k8s.io/kubernetes/pkg/registry/core/pod/storage/eviction.go",
+    fix: "If the webhook must also prevent evictions, add a rule for CREATE of pods/eviction, and keep the existing rules. Its handler must first support Eviction objects, and a denial will block node drains.",
     bypasses: [
       {
         guarded: createExampleRequest("v1/pods", { operation: "DELETE" }),
@@ -93,6 +94,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "pod resizes bypass the webhook",
     why: "pods/resize changes the resource requests and limits of running pods (by default since Kubernetes 1.33).",
     source: "Kubernetes KEP-1287",
+    fix: "If the webhook checks resource requests or limits, add a rule for UPDATE of pods/resize, and keep the existing rules.",
     bypasses: [{ guarded: createExampleRequest("v1/pods"), bypass: createExampleRequest("v1/pods/resize", update) }],
   }),
   createSubresourceCheck({
@@ -101,6 +103,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "pod bindings bypass the webhook",
     why: "pods/binding sets spec.nodeName and annotations of pods that are not scheduled yet.",
     source: "k8s.io/kubernetes/pkg/registry/core/pod/storage/storage.go (BindingREST)",
+    fix: "If the webhook restricts the nodes or annotations of pods, add a rule for CREATE of pods/binding, and keep the existing rules. Its handler must first support Binding objects, and an outage can then block scheduling.",
     bypasses: [{ guarded: createExampleRequest("v1/pods"), bypass: createExampleRequest("v1/pods/binding") }],
   }),
   createSubresourceCheck({
@@ -109,6 +112,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "some connections to pods bypass the webhook",
     why: "exec, attach, portforward and proxy are separate subresources. Without a rule for pods/attach, users can bypass a rule for pods/exec.",
     source: "k8s.io/kubernetes/pkg/registry/core/pod/rest/subresources.go",
+    fix: "If the webhook restricts access to pods, add a rule for CONNECT of the missing subresource, and keep the existing rules. Its handler must first support the options of that subresource.",
     bypasses: [
       { guarded: connectRequest("exec"), bypass: connectRequest("attach") },
       { guarded: connectRequest("attach"), bypass: connectRequest("exec") },
@@ -122,6 +126,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "scaling bypasses the webhook",
     why: "kubectl scale and autoscalers change replicas through the scale subresource.",
     source: "k8s.io/kubernetes/pkg/registry/apps/deployment/storage/storage.go (ScaleREST)",
+    fix: "If the webhook checks the number of replicas, add a rule for UPDATE of the scale subresource, and keep the existing rules. Its handler must first support Scale objects.",
     bypasses: ["deployments", "statefulsets", "replicasets"].map((workload) => ({
       guarded: createExampleRequest(`apps/v1/${workload}`, update),
       bypass: createExampleRequest(`apps/v1/${workload}/scale`, update),
@@ -133,6 +138,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "status updates bypass the webhook",
     why: "A status update can also change labels and annotations. Updates to services/status can redirect traffic (CVE-2020-8554). Updates to nodes/status can change labels that the scheduler uses.",
     source: "k8s.io/kubernetes/pkg/registry/core/{service,node,pod}/strategy.go",
+    fix: "If the webhook protects metadata or status from users who can update the status, add a rule for UPDATE of that subresource, and keep the existing rules. Exempt kubelets and controllers from the new rule, or an outage will block their status updates.",
     bypasses: ["services", "nodes", "pods"].map((resource) => ({
       guarded: createExampleRequest(`v1/${resource}`, update),
       bypass: createExampleRequest(`v1/${resource}/status`, update),

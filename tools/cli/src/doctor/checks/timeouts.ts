@@ -39,7 +39,7 @@ export const timeoutChecks: readonly Check[] = [
     title: "long timeout",
     why: "If the webhook hangs, each matching request waits until the timeout. Kubernetes recommends a timeout below the default of 10 s.",
     source: GOOD_PRACTICES,
-    fix: "timeoutSeconds: 5",
+    fix: "Measure the webhook's latency under load, for example with apiserver_admission_webhook_admission_duration_seconds. Lower timeoutSeconds only if the slowest calls still fit, because a request that times out is rejected or goes unchecked.",
     *find({ webhooks }) {
       for (const webhook of webhooks) {
         const { timeoutSeconds } = webhook;
@@ -54,7 +54,7 @@ export const timeoutChecks: readonly Check[] = [
     title: "the combined timeout is too long",
     why: "The API server calls mutating webhooks sequentially, then all validating webhooks in parallel. After 34 s, a request fails with status 504, even with failurePolicy Ignore.",
     source: "k8s.io/apiserver/pkg/endpoints/handlers/rest.go (requestTimeoutUpperBound)",
-    fix: "timeoutSeconds: 5   # for each webhook",
+    fix: "Measure the latency of these webhooks under load. Lower timeoutSeconds only where the slowest calls still fit, because a request that times out is rejected or goes unchecked.",
     *find(context) {
       const worstCases = listExampleWrites(context).map((request) => {
         const called = context.webhooks.filter((webhook) => matchesRequest(webhook, request, context.objects) !== "no");
@@ -102,9 +102,7 @@ export const trafficChecks: readonly Check[] = [
     title: "the webhook receives heartbeats and events",
     why: "Leases, EndpointSlices and events are the most frequent writes, and each write waits for the webhook.",
     source: `${GOOD_PRACTICES}; KEP-589`,
-    fix: `matchConditions:
-  - name: not-heartbeats
-    expression: '!(request.resource.resource in ["leases", "events", "endpointslices"])'`,
+    fix: "If the webhook doesn't check these resources, leave them out of its rules, or exclude them by API group and resource in an additional match condition. Keep the other rules and conditions.",
     *find({ webhooks, objects }) {
       for (const webhook of webhooks) {
         const received = frequentRequests.filter((request) => matchesRequest(webhook, request, objects) === "yes");

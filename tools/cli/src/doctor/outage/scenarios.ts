@@ -117,12 +117,6 @@ export function getEssentialRequests(scenarios: readonly Scenario[]): Request[] 
   return scenarios.filter((scenario) => scenario.isEssential).flatMap(({ requests }) => requests);
 }
 
-/** Returns the namespaces of the requests without which a cluster cannot recover, such as `kube-system`. */
-export function getEssentialNamespaces(scenarios: readonly Scenario[]): string[] {
-  const namespaces = getEssentialRequests(scenarios).flatMap(({ namespace }) => namespace || []);
-  return [...new Set(namespaces)];
-}
-
 /** Returns all operations of the outage table, in the order in which a cluster recovers. */
 export function createScenarios(webhooks: readonly Webhook[], objects: Inventory): Scenario[] {
   return [...createRecoveryScenarios(webhooks, objects), ...createRoutineScenarios(objects)];
