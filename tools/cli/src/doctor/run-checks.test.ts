@@ -78,6 +78,33 @@ describe("inspectWebhooks(snapshot)", () => {
     expect([getSeverity("deployments"), getSeverity("deployments", "daemonsets")]).to.deep.equal(["info", "warning"]);
   });
 
+  for (const [id, guarded] of Object.entries({
+    GWD103: rule(["pods"], ["CREATE"]),
+    GWD124: rule(["services"], ["CREATE"]),
+    GWD125: rule(["deployments"], ["CREATE"], "apps"),
+  })) {
+    const objectSelector = { matchLabels: { protected: "true" } };
+    const narrow = webhook({ name: "narrow", rules: [guarded] });
+    const wide = webhook({ name: "wide", rules: [rule(["*/*"], ["*"], "*", "*")] });
+    const listReported = (...webhooks: Fields[]) =>
+      runChecks([validating(...webhooks)])
+        .filter((finding) => finding.id.startsWith(id))
+        .map(({ where }) => where.webhook);
+
+    it(`reports ${id} if the server receives the bypass only for objects with a label`, () => {
+      expect(listReported({ ...wide, objectSelector }, narrow)).to.deep.equal(["narrow"]);
+      expect(listReported(wide, narrow)).to.be.empty;
+    });
+
+    it(`reports ${id} for a webhook with an objectSelector, unless another webhook receives the bypass`, () => {
+      const selective = { ...narrow, objectSelector };
+      expect(listReported(selective)).to.deep.equal(["narrow"]);
+      expect(listReported(selective, webhook())).to.deep.equal(["narrow"]);
+      expect(listReported(selective, wide)).to.be.empty;
+      expect(listReported(selective, { ...wide, objectSelector })).to.be.empty;
+    });
+  }
+
   it("sorts findings by severity, and adds a location and advice", () => {
     const settings = { failurePolicy: "Ignore", rules: [rule(["pod"], ["CREATE"])] };
     const findings = runChecks([validating(webhook(settings))]);

@@ -24,8 +24,19 @@ interface NamedResource extends OwnedRule {
 
 /** Groups the validating webhooks and the policies by their server. */
 export function groupByServer({ interceptors }: CheckContext): Interceptor[][] {
-  // A request bypasses a server only if it matches no webhook of the server.
   return [...Map.groupBy(interceptors.filter(isValidating), getServerId).values()];
+}
+
+/** Returns the webhooks of one server, or the policy, that users can bypass with a request. */
+export function listBypassed(
+  interceptors: readonly Interceptor[],
+  request: Request,
+  context: CheckContext,
+): readonly Interceptor[] {
+  if (findRule(interceptors, request, context) === undefined) return interceptors;
+  // A webhook with an objectSelector receives only some objects, so it can't close the gap of a webhook without one.
+  const withoutSelector = interceptors.filter(({ objectSelector }) => objectSelector.length === 0);
+  return findRule(withoutSelector, request, context) === undefined ? withoutSelector : [];
 }
 
 /** Finds the first webhook or policy whose rules match a request. Ignores selectors and match conditions. */

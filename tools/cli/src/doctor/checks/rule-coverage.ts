@@ -4,7 +4,7 @@ import { getPath } from "@gatewright/simulator/unstructured";
 import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { createExampleRequest, type Request } from "../request.ts";
 import { isNotEnforced, isValidating, isWebhook } from "../webhooks.ts";
-import { findRule, groupByServer, listNamedResources } from "./find-rule.ts";
+import { findRule, groupByServer, listBypassed, listNamedResources } from "./find-rule.ts";
 
 const WORKLOAD_RESOURCES = ["deployments", "statefulsets", "daemonsets", "replicasets"];
 const REVIEW_GROUPS = ["authentication.k8s.io", "authorization.k8s.io"];
@@ -44,7 +44,7 @@ export const coverageChecks: readonly Check[] = [
           if (served?.namespaced === false && rule.scope === "Namespaced") continue;
           if (!rule.operations.includes("CREATE") || !supportsUpdate(group, resource)) continue;
           const update = withRuleScope(createExampleRequest(key, { operation: "UPDATE" }), rule);
-          if (findRule(interceptors, update, context) !== undefined) continue;
+          if (!listBypassed(interceptors, update, context).includes(interceptor)) continue;
           reported.add(resource);
           const description = `receives CREATE of ${resource}, but not UPDATE`;
           // Pods are only info, because users can change few of their fields.
@@ -63,9 +63,9 @@ export const coverageChecks: readonly Check[] = [
     fix: "If the webhook checks pod templates, add a rule for CREATE of pods, and keep the existing rules. First make its handler support Pods, and exclude the namespaces that must recover without it, including its own.",
     *find(context) {
       for (const interceptors of groupByServer(context)) {
-        if (findRule(interceptors, createExampleRequest("v1/pods"), context) !== undefined) continue;
+        const bypassed = listBypassed(interceptors, createExampleRequest("v1/pods"), context);
         const matches = WORKLOAD_RESOURCES.flatMap((workload) => {
-          const match = findRule(interceptors, createExampleRequest(`apps/v1/${workload}`), context);
+          const match = findRule(bypassed, createExampleRequest(`apps/v1/${workload}`), context);
           return match === undefined ? [] : [{ ...match, workload }];
         });
         const [first] = matches;

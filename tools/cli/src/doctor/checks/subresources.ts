@@ -1,6 +1,6 @@
 import { type Check, createProblem } from "../check.ts";
 import { createExampleRequest, formatRequest, type Request } from "../request.ts";
-import { findRule, groupByServer } from "./find-rule.ts";
+import { findRule, groupByServer, listBypassed } from "./find-rule.ts";
 
 /** Two requests with a similar effect, such as the deletion and the eviction of a pod. */
 interface Bypass {
@@ -19,8 +19,8 @@ function createSubresourceCheck({
     *find(context) {
       for (const interceptors of groupByServer(context)) {
         for (const { guarded, bypass } of bypasses) {
-          const match = findRule(interceptors, guarded, context);
-          if (match === undefined || findRule(interceptors, bypass, context) !== undefined) continue;
+          const match = findRule(listBypassed(interceptors, bypass, context), guarded, context);
+          if (match === undefined) continue;
           const description = `receives ${formatRequest(guarded)}, but not ${formatRequest(bypass)}`;
           yield createProblem(match.interceptor, match.rule.pointer, description);
         }
