@@ -28,6 +28,13 @@ const binding = (matchResources: object) => ({
   spec: { policyName: "small", validationActions: ["Deny"], matchResources },
 });
 
+const admissionRule = (resource: string, operation = "DELETE") =>
+  rule([resource], [operation], "admissionregistration.k8s.io");
+const boundPolicy = (...resourceRules: Fields[]) => [
+  { ...policy, spec: { ...policy.spec, matchConstraints: { resourceRules } } },
+  binding({}),
+];
+
 /** Creates a webhook configuration of Gatewright that denies no requests, because all its plugins only warn. */
 const unenforcedConfiguration = (changes: Fields) =>
   configuration("Validating", "example", [webhook(changes)], {
@@ -233,6 +240,29 @@ export const bypasses: readonly DoctorCase[] = [
     name: "a rule with a kind instead of a resource",
     finds: ["GWD122"],
     objects: [withRules(rule(["Ingress"], ["CREATE", "UPDATE"], "networking.k8s.io"))],
+  },
+  {
+    name: "a policy for webhook configurations",
+    finds: [],
+    objects: boundPolicy(
+      admissionRule("validatingwebhookconfigurations"),
+      admissionRule("mutatingwebhookconfigurations"),
+    ),
+  },
+  {
+    name: "a policy for CONNECT of webhook configurations",
+    finds: ["GWD129"],
+    objects: boundPolicy(admissionRule("validatingwebhookconfigurations", "CONNECT")),
+  },
+  {
+    name: "a policy for policy bindings",
+    finds: ["GWD122"],
+    objects: boundPolicy(admissionRule("validatingadmissionpolicybindings")),
+  },
+  {
+    name: "a webhook for webhook configurations",
+    finds: ["GWD122"],
+    objects: [withRules(admissionRule("validatingwebhookconfigurations"))],
   },
   {
     name: "a rule for namespaces with the scope Namespaced",

@@ -1,6 +1,7 @@
 import {
   type AnyRule,
   findResourceIssue,
+  isExempt,
   listOperations,
   type ResourceParts,
   type ServedResource,
@@ -19,24 +20,29 @@ export interface RuleIssue {
 }
 
 /** Finds the parts of a webhook rule that match no request, such as the resource `pod` or CREATE for `pods/exec`. */
-export function findRuleIssues(rule: AnyRule, served: readonly ServedResource[]): RuleIssue[] {
+export function findRuleIssues(
+  rule: AnyRule,
+  served: readonly ServedResource[],
+  { isPolicy = false } = {},
+): RuleIssue[] {
   const results = rule.resources.map((pattern) => checkResource(rule, pattern, served));
   const issues = results.flatMap(({ issue }) => issue ?? []);
   // The operations and the scope can only be checked for resources that exist.
   if (issues.length > 0) return issues;
   const matched = results.flatMap((result) => result.matched);
-  return [checkOperations(rule, matched, served), checkScope(rule, matched, served)].filter(
-    (issue) => issue !== undefined,
+  const supported = matched.flatMap((parts) =>
+    // Webhook configurations are exempt from webhooks, but not from policies (`admissionResources` in
+    // apiserver/pkg/admission/plugin/policy/generic/plugin.go).
+    isPolicy && isExempt(parts) && parts.resource.endsWith("webhookconfigurations")
+      ? ["CREATE", "UPDATE", "DELETE"]
+      : listOperations(parts, served),
   );
+  return [checkOperations(rule, supported), checkScope(rule, matched, served)].filter((issue) => issue !== undefined);
 }
 
-function checkOperations(
-  rule: AnyRule,
-  matched: readonly ResourceParts[],
-  served: readonly ServedResource[],
-): RuleIssue | undefined {
+function checkOperations(rule: AnyRule, supported: readonly string[]): RuleIssue | undefined {
   const names = rule.resources.join(", ");
-  const operations = [...new Set(matched.flatMap((parts) => listOperations(parts, served)))];
+  const operations = [...new Set(supported)];
   if (operations.length === 0) {
     const problem = `the API server calls no webhook for ${names}`;
     return { field: "resources", problem, instead: {}, severity: "error" };

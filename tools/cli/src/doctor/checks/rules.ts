@@ -3,6 +3,7 @@ import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { joinExamples } from "../finding.ts";
 import type { Inventory } from "../inventory.ts";
 import { createExampleRequest, matchesInterceptorRule, type Request } from "../request.ts";
+import { isWebhook } from "../webhooks.ts";
 import { getPreferredVersions, listRules } from "./find-rule.ts";
 import { findRuleIssues, type RuleIssue } from "./rule-issues.ts";
 
@@ -47,7 +48,7 @@ function createRuleIssueCheck(fields: readonly RuleIssue["field"][], check: Omit
         const { apiGroups, apiVersions, resources, operations } = rule;
         // Skip rules with an empty list, which the API server rejects anyway.
         if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0)) continue;
-        const issues = findRuleIssues(rule, objects.resources);
+        const issues = findRuleIssues(rule, objects.resources, { isPolicy: !isWebhook(interceptor) });
         for (const { field, problem, instead, severity } of issues) {
           if (!fields.includes(field)) continue;
           const pointer = `${rule.pointer}/${field}`;
