@@ -143,4 +143,46 @@ describe("createRedactor()", () => {
     });
     expect(redact({ password: ["x"] })).to.deep.equal({ password: ["(removed)"] });
   });
+
+  // These inputs are large enough that quadratic work stalls the tests.
+  describe("with hostile input", () => {
+    const long = "a".repeat(500_000);
+    const list = Array<string>(30_000).fill("x");
+
+    it("redacts a list under a long key", () => {
+      const removed = list.map(() => "(removed)");
+      for (const key of [long, "1".repeat(500_000)]) {
+        expect(redact({ [key]: list })).to.deep.equal({ [key]: list });
+        expect(redact({ [`${key}Token`]: list })).to.deep.equal({ [`${key}Token`]: removed });
+        expect(redact(list, { isSecret: true, at: ["data", key] })).to.deep.equal(removed);
+      }
+    });
+
+    it("finds a long secret in a text that almost matches it everywhere", () => {
+      const { collect, redact: redactAll } = createRedactor();
+      collect({ env: [{ name: "A", value: `${long}b${long}` }] });
+      expect(redactAll(`${long.repeat(4)}b${long}!`)).to.equal(`${long.repeat(3)}(removed)!`);
+    });
+
+    it("gives up if many long secrets almost match a large text", () => {
+      const { collect, redact: redactAll } = createRedactor();
+      collect({ password: Array.from({ length: 40 }, (_, index) => `${"a".repeat(300)}${index}`) });
+      expect(() => redactAll(long)).to.throw(RangeError, "too complex");
+    });
+
+    it("collects many reads after many names", () => {
+      const { collect, redact: redactAll } = createRedactor();
+      collect(Array.from({ length: 80_000 }, (_, index) => ({ name: `name-${index}` })));
+      collect({ password: "hunter2" });
+      for (let read = 0; read < 150_000; read++) collect(undefined);
+      expect(redactAll("name-1 hunter2")).to.equal("name-1 (removed)");
+    });
+
+    it("gives up if reads or messages repeat a large value many times", () => {
+      for (const value of [list, long, { [long]: 1 }, new Error(long)]) {
+        const repeated = Array<unknown>(50).fill(value);
+        expect(() => createRedactor().collect(repeated)).to.throw(RangeError, "too complex");
+      }
+    });
+  });
 });

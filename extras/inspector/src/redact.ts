@@ -1,5 +1,7 @@
+import { createHash } from "node:crypto";
 import type { KubernetesObject } from "@gatewright/core";
 import type { RecordedChange } from "./recorded-review.ts";
+import { replaceAll } from "./replace-all.ts";
 
 const REMOVED = "(removed)";
 
@@ -41,18 +43,45 @@ const MIN_SECRET_LENGTH = 5;
 
 /**
  * Maximum number of searches in texts. Without it, an object with thousands of secrets would block the server for
- * minutes. The limit is reached after about 100 ms.
+ * minutes. With ordinary texts, the limit is reached after about 100 ms.
  */
 const MAX_SEARCHES = 100_000;
 
+/**
+ * Maximum number of characters to visit. The size of a request doesn't limit them, because messages and cluster reads
+ * can repeat a large value for each item of a list.
+ */
+const MAX_CHARACTERS = 16_000_000;
+
+/** Visiting a value takes about as long as checking this many characters. */
+const CHARACTERS_PER_VALUE = 40;
+
 /** Maximum number of different secrets. Each text is searched for all of them. */
 const MAX_SECRETS = 5_000;
+
+/** V8 hashes a longer string only by its length, so a Map would compare it with all others of that length. */
+const MAX_HASHED_LENGTH = 16_383;
 
 /** Fields that aren't sensitive. Their values stay visible even if an environment variable repeats them. */
 const PUBLIC_FIELD = /^(?:apiVersion|kind|name|namespace|generateName|image|serviceAccountName|uid|username)$/;
 
 /** Maximum nesting depth, which stops the recursion if a plugin logs a circular object. */
 const MAX_DEPTH = 100;
+
+/** What the keys that lead to a value say about it. Each key is checked once, however many values are below it. */
+interface Path {
+  readonly depth: number;
+  readonly key?: string;
+  readonly parent?: Path;
+  /** The start of the path, as far as `SECRET_DATA_PATH` needs it: `0/metadata/annotations/`. */
+  readonly prefix: string;
+  /** Whether the last key matches `SECRET_FIELD`. Array indexes are skipped, so password/0 counts as `password`. */
+  readonly isSecretField: boolean;
+}
+
+const ROOT: Path = { depth: 0, prefix: "", isSecretField: false };
+
+const PREFIX_LENGTH = "0/metadata/annotations/".length;
 
 /** Removes the secrets of one review. @internal */
 export interface Redactor {
@@ -74,7 +103,7 @@ export function createRedactor(): Redactor {
   return {
     collect: (value, isSecretObject = false) => visitor.collect(value, isSecretObject),
     redact: <T>(value: T, isSecretObject = false, keys: readonly string[] = []) =>
-      visitor.visit(value, isSecretObject, keys) as T,
+      visitor.redact(value, isSecretObject, keys) as T,
   };
 }
 
@@ -82,55 +111,64 @@ const createTooComplexError = () => new RangeError("the review is too complex to
 
 /** Copies values without their secrets, and remembers each secret so that it's also removed wherever it recurs. */
 class RedactingVisitor {
-  readonly #secrets = new Set<string>();
-  /** Values of public fields and labels, which aren't removed from other texts even if a secret equals them. */
+  /** The secrets, by `toLookupKey`. */
+  readonly #secrets = new Map<string, string>();
+  /** Lookup keys of public values and labels, which aren't removed from other texts even if a secret equals them. */
   readonly #publicValues = new Set<string>();
   #searches = 0;
+  #characters = 0;
   /** Set during `collect`, which discards the copy and can therefore skip the searches in texts. */
   #isCollecting = false;
 
   collect(value: unknown, isSecretObject: boolean): void {
     this.#isCollecting = true;
-    this.visit(value, isSecretObject, []);
+    this.#visit(value, isSecretObject, ROOT);
     this.#isCollecting = false;
-    for (const text of this.#publicValues) this.#secrets.delete(text);
   }
 
-  visit(value: unknown, isSecretObject: boolean, keys: readonly string[]): unknown {
+  redact(value: unknown, isSecretObject: boolean, keys: readonly string[]): unknown {
+    const path = keys.reduce((parent, key) => this.#appendKey(parent, key), ROOT);
+    return this.#visit(value, isSecretObject, path);
+  }
+
+  #visit(value: unknown, isSecretObject: boolean, path: Path): unknown {
+    this.#countCharacters(CHARACTERS_PER_VALUE + (typeof value === "string" ? value.length : 0));
     if (value === null || value === undefined) return value;
-    if (keys.length > MAX_DEPTH) throw createTooComplexError();
-    if (typeof value !== "object") return this.#visitPrimitive(value, isSecretObject, keys);
-    if (Array.isArray(value)) return this.#visitArray(value, isSecretObject, keys);
-    if (value instanceof Error) return this.#redactText(String(value));
-    return this.#visitObject(value, isSecretObject, keys);
+    if (path.depth > MAX_DEPTH) throw createTooComplexError();
+    if (typeof value !== "object") return this.#visitPrimitive(value, isSecretObject, path);
+    if (Array.isArray(value)) return this.#visitArray(value, isSecretObject, path);
+    if (value instanceof Error) return this.#visit(String(value), false, ROOT);
+    return this.#visitObject(value, isSecretObject, path);
   }
 
-  #visitPrimitive(value: unknown, isSecretObject: boolean, keys: readonly string[]): unknown {
-    if (isSecret(value, isSecretObject, keys)) {
+  #visitPrimitive(value: unknown, isSecretObject: boolean, path: Path): unknown {
+    if (isSecret(value, isSecretObject, path)) {
       if (typeof value !== "boolean") this.#rememberSecret(String(value));
       return REMOVED;
     }
     if (typeof value !== "string") return value;
     // Even a public field is redacted if it contains something like a token.
-    if (!isPublic(keys) || value.search(SECRET_TEXT) !== -1) return this.#redactText(value);
-    this.#publicValues.add(value);
+    if (!isPublic(path) || value.search(SECRET_TEXT) !== -1) return this.#redactText(value);
+    const key = toLookupKey(value);
+    this.#publicValues.add(key);
+    if (this.#isCollecting) this.#secrets.delete(key);
     return value;
   }
 
-  #visitArray(items: readonly unknown[], isSecretObject: boolean, keys: readonly string[]): unknown[] {
+  #visitArray(items: readonly unknown[], isSecretObject: boolean, path: Path): unknown[] {
     return items.map((item, index) => {
       // Treat the argument after a secret flag, as in ["--token", "x"], like a `password` field.
       const isSecretArgument = isSecretFlag(items[index - 1]) && typeof item === "string" && !item.startsWith("-");
-      const path = isSecretArgument ? [...keys, SECRET_MARKER] : keys;
-      return this.visit(item, isSecretObject, [...path, String(index)]);
+      const parent = isSecretArgument ? this.#appendKey(path, SECRET_MARKER) : path;
+      return this.#visit(item, isSecretObject, this.#appendKey(parent, String(index)));
     });
   }
 
-  #visitObject(object: object, isSecretObject: boolean, keys: readonly string[]): object {
+  #visitObject(object: object, isSecretObject: boolean, path: Path): object {
     const { kind, name } = object as { kind?: unknown; name?: unknown };
     const isInSecret = isSecretObject || kind === "Secret";
     // Restart the path at an embedded object, such as a List item, unless `kind` is just a key in a Secret's data.
-    const path = typeof kind === "string" && !isSecretData(isSecretObject, keys) ? [] : keys;
+    const parent = typeof kind === "string" && !isSecretData(isSecretObject, path) ? ROOT : path;
     // Treat the value of a pair such as { name: "Authorization", value: … } like a `password` field.
     const hasSecretValue = typeof name === "string" && SECRET_FIELD.test(name);
     const entries: [string, unknown][] = [];
@@ -138,9 +176,26 @@ class RedactingVisitor {
       // Drop both fields entirely, because they can repeat any part of the object.
       if (key === "managedFields" || key === LAST_APPLIED) continue;
       const field = hasSecretValue && key === "value" ? SECRET_MARKER : key;
-      entries.push([this.#redactText(key), this.visit(member, isInSecret, [...path, field])]);
+      entries.push([this.#redactText(key), this.#visit(member, isInSecret, this.#appendKey(parent, field))]);
     }
     return Object.fromEntries(entries);
+  }
+
+  #appendKey(parent: Path, key: string): Path {
+    this.#countCharacters(key.length);
+    const isIndex = /^\d+$/.test(key);
+    return {
+      depth: parent.depth + 1,
+      key,
+      parent,
+      prefix: `${parent.prefix}${isIndex ? "0" : key}/`.slice(0, PREFIX_LENGTH),
+      isSecretField: isIndex ? parent.isSecretField : SECRET_FIELD.test(key),
+    };
+  }
+
+  #countCharacters(count: number): void {
+    this.#characters += count;
+    if (this.#characters > MAX_CHARACTERS) throw createTooComplexError();
   }
 
   /** Remembers a secret with its Base64-decoded and JSON-escaped forms, which messages and annotations can contain. */
@@ -149,7 +204,8 @@ class RedactingVisitor {
     if (text === REMOVED) return;
     for (const plain of [text, Buffer.from(text, "base64").toString()]) {
       for (const form of [plain, JSON.stringify(plain).slice(1, -1)]) {
-        if (form.length >= MIN_SECRET_LENGTH && !this.#publicValues.has(form)) this.#secrets.add(form);
+        const key = toLookupKey(form);
+        if (form.length >= MIN_SECRET_LENGTH && !this.#publicValues.has(key)) this.#secrets.set(key, form);
       }
     }
   }
@@ -160,7 +216,9 @@ class RedactingVisitor {
     this.#searches += (1 + this.#secrets.size) * (1 + text.length / 1_000);
     if (this.#searches > MAX_SEARCHES) throw createTooComplexError();
     let safe = text.replace(SECRET_TEXT, `$<before>$<option>${PLACEHOLDER}`);
-    for (const secret of this.#secrets) safe = safe.replaceAll(secret, PLACEHOLDER);
+    for (const secret of this.#secrets.values()) {
+      safe = replaceAll(safe, secret, PLACEHOLDER, (length) => this.#countCharacters(length));
+    }
     return safe.replaceAll(PLACEHOLDER, REMOVED);
   }
 }
@@ -189,6 +247,10 @@ export function withoutPublicFields(cached: unknown): unknown {
   return { ...secret, apiVersion: undefined, kind: undefined, type: undefined, metadata: secret.metadata?.annotations };
 }
 
+function toLookupKey(text: string): string {
+  return text.length <= MAX_HASHED_LENGTH ? text : createHash("sha256").update(text, "utf16le").digest("base64");
+}
+
 function isSecretFlag(argument: unknown): boolean {
   if (typeof argument !== "string" || !FLAG.test(argument)) return false;
   const name = argument.replace(/^-+/, "");
@@ -196,20 +258,18 @@ function isSecretFlag(argument: unknown): boolean {
 }
 
 /** Returns whether a path leads to a public field or to the value of a label. */
-function isPublic(keys: readonly string[]): boolean {
-  return PUBLIC_FIELD.test(keys.at(-1) ?? "") || /^(?:labels|matchLabels)$/.test(keys.at(-2) ?? "");
+function isPublic(path: Path): boolean {
+  return PUBLIC_FIELD.test(path.key ?? "") || /^(?:labels|matchLabels)$/.test(path.parent?.key ?? "");
 }
 
 /** Returns whether a path leads into a Secret's data, or into its annotations, which often repeat the data. */
-function isSecretData(isSecretObject: boolean, keys: readonly string[]): boolean {
-  return isSecretObject && SECRET_DATA_PATH.test(keys.join("/"));
+function isSecretData(isSecretObject: boolean, path: Path): boolean {
+  return isSecretObject && SECRET_DATA_PATH.test(path.prefix);
 }
 
-function isSecret(value: unknown, isSecretObject: boolean, keys: readonly string[]): boolean {
-  if (isSecretData(isSecretObject, keys)) return true;
+function isSecret(value: unknown, isSecretObject: boolean, path: Path): boolean {
+  if (isSecretData(isSecretObject, path)) return true;
   // `env` is a list of names and values: env/0/value.
-  if (keys.at(-1) === "value" && keys.at(-3) === "env") return true;
-  // Skip array indexes, so that password/0 counts as `password`.
-  const field = keys.findLast((key) => !/^\d+$/.test(key)) ?? "";
-  return typeof value === "string" && SECRET_FIELD.test(field);
+  if (path.key === "value" && path.parent?.parent?.key === "env") return true;
+  return typeof value === "string" && path.isSecretField;
 }
