@@ -275,7 +275,7 @@ async function register(
   endpoints: readonly WebhookEndpoint[],
   { server, url, ca }: { server: ServerIdentity; url: string; ca: string },
 ): Promise<WebhookConfiguration[]> {
-  const desired = webhookConfigurations([...restrict(endpoints), createReachabilityEndpoint(name)], {
+  const desired = webhookConfigurations([...restrict(endpoints, server), createReachabilityEndpoint(name)], {
     name,
     // In a shared cluster, the configurations must not claim to belong to the real installation.
     deployment: isLocal ? server.name : name,

@@ -35,7 +35,7 @@ export interface DevCluster {
   /** Prepares the cluster for a server's plugins, and returns the options with which they connect. */
   prepare(server: ServerIdentity): Promise<ClusterOptions>;
   /** Returns the webhooks as they are registered in this cluster. */
-  restrict(endpoints: readonly WebhookEndpoint[]): readonly WebhookEndpoint[];
+  restrict(endpoints: readonly WebhookEndpoint[], server: ServerIdentity): readonly WebhookEndpoint[];
   /** The files of `--sample`. Undefined for an existing cluster. */
   readonly samples?: Samples;
   close(): Promise<void>;
@@ -152,7 +152,8 @@ export async function openExistingCluster(
     host,
     isLocal: false,
     description: `${connection.url} calls this machine for the namespace ${namespace}.`,
-    restrict: (endpoints) => endpoints.map((endpoint) => restrictToNamespace(endpoint, namespace)),
+    restrict: (endpoints, server) =>
+      endpoints.map((endpoint) => exemptServer(restrictToNamespace(endpoint, namespace), server)),
     close: () => connection.close(),
   };
 }
@@ -175,6 +176,15 @@ function restrictToNamespace(endpoint: WebhookEndpoint, namespace: string): Webh
       },
     },
   };
+}
+
+/** Exempts the installed server. Plugins that run with the developer's credentials wouldn't recognize its writes. */
+function exemptServer(endpoint: WebhookEndpoint, { username }: ServerIdentity): WebhookEndpoint {
+  const condition = {
+    name: "gatewright-not-installed-server",
+    expression: `request.userInfo.username != ${JSON.stringify(username)}`,
+  };
+  return { ...endpoint, matchConditions: [condition, ...(endpoint.matchConditions ?? [])] };
 }
 
 /** Returns the user's login name in a form that is valid in an object's name: `Jane.Doe` becomes `jane-doe`. */

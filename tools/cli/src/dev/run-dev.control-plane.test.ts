@@ -288,6 +288,30 @@ describe("gatewright dev", () => {
       await interrupt(child);
     });
 
+    it("lets the installed server delete tenancy's RoleBindings, but still reviews other accounts", async () => {
+      const plugin = fileURLToPath(import.meta.resolve("@gatewright/plugin-namespace-tenancy"));
+      const folder = await createFolder({
+        "all.yaml": createKubeconfig("test", { test: plane.url }, plane.token("admin")),
+        "gatewright.yaml": JSON.stringify({
+          cluster: {},
+          deployment: { name: "tenancy", namespace: "platform" },
+          webhooks: { "tenancy.example.com": { plugins: [{ plugin }] } },
+        }),
+      });
+      const kubectl = (command: string) => plane.kubectl(command.split(" "));
+      await kubectl("create clusterrolebinding platform --clusterrole=admin --group=system:serviceaccounts:platform");
+      await kubectl("create namespace shop");
+      await kubectl("create rolebinding gatewright-members -n shop --clusterrole=edit --user=bob");
+      const { child, waitForOutput } = spawnDev(folder, [...options, "-n", "shop"]);
+      await waitForOutput("Inspector: ");
+      const deleteAs = (account: string) =>
+        kubectl(`delete rolebinding gatewright-members -n shop --as=system:serviceaccount:platform:${account}`);
+      expect((await deleteAs("other")).stderr).to.include("denied the request");
+      const { stdout, stderr } = await deleteAs("tenancy");
+      expect(stdout, stderr).to.include("deleted");
+      await interrupt(child);
+    });
+
     async function startInCluster(node?: string) {
       const { folder, useContext } = await createProject();
       await useContext("test");
