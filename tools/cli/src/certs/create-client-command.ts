@@ -13,6 +13,7 @@ const HTTPS_PORT = 443;
 
 interface CreateClientOptions {
   readonly config: string;
+  readonly namespace?: string;
   /** Where the files are written on this machine. */
   readonly outputDir: string;
   /** Where the files will be on the control plane nodes. */
@@ -27,6 +28,10 @@ export function createClientCommand(terminal: Terminal): Command {
       "Creates a CA and a client certificate for kube-apiserver, so that the server can reject all other clients. Writes admission.yaml for kube-apiserver's --admission-control-config-file flag, and kubeconfig.yaml, which contains the private key. Prints clientCertificates for the configuration file.",
     )
     .addOption(configOption())
+    .option(
+      "-n, --namespace <namespace>",
+      "namespace of the server (default: from the configuration file, or its name followed by -system)",
+    )
     .requiredOption("--output-dir <folder>", "output directory for the two files")
     .option("--path <folder>", "directory for these files on the control plane nodes", "/etc/kubernetes/gatewright")
     .option("--days <number>", "validity of the certificate and its CA", wholeNumber(1, 99_999), 3650)
@@ -37,12 +42,13 @@ export function createClientCommand(terminal: Terminal): Command {
   return command;
 }
 
-async function run(terminal: Terminal, { config, outputDir, path, days }: CreateClientOptions): Promise<void> {
+async function run(terminal: Terminal, options: CreateClientOptions): Promise<void> {
+  const { config, outputDir, path, days } = options;
   if (!posix.isAbsolute(path)) {
     const message = `--path ${path} must be an absolute path`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const host = getWebhookHost(await readServerNames(terminal, config));
+  const host = getWebhookHost(await readServerNames(terminal, config), options);
   const nodeFolder = posix.resolve(path);
   const notAfter = new Date(Date.now() + days * DAY_MS);
   // Import the implementation lazily, so that `--help` and other commands start quickly.
@@ -61,12 +67,12 @@ The certificate is valid for calls to ${host} until ${notAfter.toISOString().sli
 }
 
 /** Returns the host at which kube-apiserver calls the webhooks, such as `gatewright.gatewright-system.svc`. */
-function getWebhookHost(file: ServerNames): string {
+function getWebhookHost(file: ServerNames, options: CreateClientOptions): string {
   const { service, url } = file.registration ?? {};
   if (url !== undefined && URL.canParse(url)) return new URL(url).host;
   const server = getServerIdentity(file);
   const name = service?.name ?? server.name;
-  const namespace = service?.namespace ?? server.namespace;
+  const namespace = options.namespace ?? service?.namespace ?? server.namespace;
   const port = service?.port ?? HTTPS_PORT;
   // kube-apiserver looks up the kubeconfig user by this name, which omits the default port.
   return `${name}.${namespace}.svc${port === HTTPS_PORT ? "" : `:${port}`}`;

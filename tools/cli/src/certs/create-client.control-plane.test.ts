@@ -25,11 +25,11 @@ describe("gatewright certs create-client, with a real API server", () => {
     // The API server's configuration names the Service's port, and the server needs the CA that comes with it.
     proxy = await startTcpProxy();
     const { port } = proxy;
-    await folder.write("names.yaml", stringify({ registration: { service: { ...service, port } } }));
+    await folder.write("names.yaml", stringify({ registration: { service: { name: service.name, port } } }));
     const out = join(folder.path(), "apiserver");
     const terminal = createTestTerminal({ cwd: folder.path() });
     const args = ["certs", "create-client", "-c", "names.yaml", "--output-dir", out, "--path", out];
-    expect(await runGatewright(args, terminal), terminal.err()).to.equal(0);
+    expect(await runGatewright([...args, "--namespace", service.namespace], terminal), terminal.err()).to.equal(0);
 
     plane = await startControlPlane({
       controllerManager: false,

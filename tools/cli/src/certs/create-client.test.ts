@@ -35,6 +35,14 @@ describe("gatewright certs create-client", () => {
     }
   });
 
+  it("uses the Service in the namespace of --namespace", async () => {
+    await folder.write("client.yaml", "deployment: { name: hook }");
+    const result = await run(["create-client", "-c", "client.yaml", "--output-dir", "helm", "--namespace", "platform"]);
+    expect(result.code, result.err).to.equal(0);
+    const kubeconfig: unknown = parse(await readFile(join(folder.path(), "helm/kubeconfig.yaml"), "utf8"));
+    expect(kubeconfig).to.have.nested.property("users[0].name", "hook.platform.svc");
+  });
+
   it("never overwrites a file", async () => {
     await folder.write("client.yaml", "deployment: {}");
     const args = ["create-client", "-c", "client.yaml", "--output-dir", "twice"];
