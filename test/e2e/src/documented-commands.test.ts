@@ -35,7 +35,7 @@ const results: [command: RegExp, result: Result][] = [
   [/gatewright register(?!.*--dry-run)/, { needsPods: true, until: /replicas of Deployment/ }],
   [/gatewright status/, { needsPods: true, fails: /replicas of Deployment/ }],
   [/gatewright inspect/, { needsPods: true, until: /no (?:running )?Pod/i }],
-  [/gatewright certs rotate/, { needsPods: true, fails: /Secret/ }],
+  [/gatewright certs rotate/, { needsPods: true, fails: /Secret \S+ (does not exist|is not managed)/ }],
 ];
 
 const oldConfiguration = {

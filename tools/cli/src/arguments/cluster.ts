@@ -1,11 +1,10 @@
-import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
-import { DEFAULT_CONFIG, DEFAULT_NAME, findConfig, getDefaultNamespace } from "@gatewright/server/program";
+import { DEFAULT_CONFIG, DEFAULT_NAME, getDefaultNamespace } from "@gatewright/server/program";
 import type { Command } from "commander";
 import { type ShowProgress, withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { readServerNames, type ServerNames } from "./server-names.ts";
+import { findServerNames } from "./server-names.ts";
 
 export { DEFAULT_NAME, getDefaultNamespace, getServerIdentity, type ServerIdentity } from "@gatewright/server/program";
 
@@ -48,17 +47,8 @@ export async function resolveServer<T extends ServerSelection>(
   terminal: Pick<Terminal, "cwd">,
   options: T,
 ): Promise<T & { name: string; namespace: string; inspectorPort: number }> {
-  const readNames = async (): Promise<ServerNames> => {
-    const config = options.config ?? findConfig(terminal.cwd);
-    // Tolerate a missing default file, so that commands work from any directory during an outage.
-    const isDefaultMissing = options.config === undefined && !existsSync(resolve(terminal.cwd, config));
-    return isDefaultMissing ? {} : readServerNames(terminal, config);
-  };
-  const { deployment, inspector } = await readNames().catch((error: unknown): ServerNames => {
-    // A broken default file doesn't matter if the flags already identify the server.
-    if (options.config === undefined && options.name && options.namespace) return {};
-    throw error;
-  });
+  const isIdentified = Boolean(options.name && options.namespace);
+  const { deployment, inspector } = await findServerNames(terminal, options.config, isIdentified);
   return {
     name: deployment?.name ?? DEFAULT_NAME,
     namespace: deployment?.namespace ?? getDefaultNamespace(options.name ?? deployment?.name),

@@ -1,4 +1,6 @@
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { findConfig } from "@gatewright/server/program";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { configLoaders } from "./config-loaders.ts";
@@ -32,4 +34,25 @@ export async function readServerNames({ cwd }: Pick<Terminal, "cwd">, config: st
     throw new CommandError(error.message, exitCodes.wrongUsage);
   });
   return (file as ServerNames | null) ?? {};
+}
+
+/**
+ * Reads the names from `config`, or else from the project's configuration file, if there is one.
+ *
+ * @param isIdentified - whether flags already identify the server, so that a broken default file doesn't matter
+ */
+export async function findServerNames(
+  terminal: Pick<Terminal, "cwd">,
+  config: string | undefined,
+  isIdentified: boolean,
+): Promise<ServerNames> {
+  if (config !== undefined) return readServerNames(terminal, config);
+  try {
+    const defaultConfig = findConfig(terminal.cwd);
+    // Tolerate a missing default file, so that commands work from any directory during an outage.
+    return existsSync(resolve(terminal.cwd, defaultConfig)) ? await readServerNames(terminal, defaultConfig) : {};
+  } catch (error) {
+    if (isIdentified) return {};
+    throw error;
+  }
 }

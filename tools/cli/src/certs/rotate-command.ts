@@ -2,13 +2,9 @@ import { Command } from "commander";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import { wholeNumber } from "../arguments/options.ts";
 import { addExamples } from "../arguments/program.ts";
+import { findServerNames } from "../arguments/server-names.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import {
-  addCertificateOptions,
-  type CertificateOptions,
-  readCertificateNames,
-  selectCertificate,
-} from "./select-certificate.ts";
+import { addCertificateOptions, type CertificateOptions, selectCertificate } from "./select-certificate.ts";
 
 interface RotateCommandOptions extends CertificateOptions, ClusterOptions {
   /** In seconds. */
@@ -37,11 +33,12 @@ export function rotateCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, options: RotateCommandOptions): Promise<void> {
-  const names = await readCertificateNames(terminal, options);
+  const isIdentified = Boolean(options.namespace && (options.secret || options.service));
+  const target = selectCertificate(options, await findServerNames(terminal, options.config, isIdentified));
+  terminal.stderr.write(`rotating the CA in Secret ${target.secret.namespace}/${target.secret.name}\n`);
   // Import the implementation lazily, so that `--help` and other commands start quickly.
   const { rotateCa } = await import("./rotate.ts");
   await withCluster(terminal, options, async (connection, showProgress) => {
-    const target = selectCertificate(options, names);
     await rotateCa(connection, target, { showProgress, timeoutSeconds: options.timeout });
   });
   terminal.stderr.write("the CA and the certificate were replaced\n");

@@ -6,6 +6,7 @@ import { createServer, definePlugin, type Server } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { readCertificates } from "@gatewright/core/tls";
 import { connectCluster, selfManagedCertificate } from "@gatewright/kubernetes";
+import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
@@ -134,11 +135,40 @@ describe("gatewright certs rotate, with a real API server", () => {
     const missing = await run("rotate", "--secret", "none");
     expect([missing.code, missing.err]).to.deep.equal([
       1,
-      "Secret default/none does not exist. A server with tls.secret creates it at startup. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file\n",
+      "rotating the CA in Secret default/none\nSecret default/none does not exist. A server with tls.secret creates it at startup. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file\n",
     ]);
     await plane.request("/api/v1/namespaces/default/secrets", {
       body: { metadata: { name: "foreign" } },
     });
     expect(await run("rotate", "--secret", "foreign")).to.include({ code: 1 });
+  });
+
+  describe("without -c", () => {
+    const createFolder = useConfigFolders();
+    const rotateIn = async (files: Record<string, string>, ...args: string[]) => {
+      const terminal = createTestTerminal({ cwd: await createFolder(files) });
+      const options = ["--kubeconfig", plane.kubeconfig, "--timeout", "0", ...args];
+      return { code: await runGatewright(["certs", "rotate", ...options], terminal), err: terminal.err() };
+    };
+
+    it("adds the new CA to the Secret of the project's file, and prints its name", async () => {
+      const oldBundle = await readCaBundle();
+      await register(oldBundle);
+      const { err } = await rotateIn({ "gatewright.yaml": FILE });
+      expect(err).to.include("Secret default/kept");
+      expect(await readCaBundle()).not.to.equal(oldBundle);
+    });
+
+    it("uses the default names outside a project", async () => {
+      expect((await rotateIn({})).err).to.include("Secret gatewright-system/gatewright-tls does not exist");
+    });
+
+    it("exits with 2 if the project's file is broken, unless the flags identify the Secret", async () => {
+      const files = { "gatewright.yaml": "{" };
+      expect(await rotateIn(files, "--namespace", "a")).to.include({ code: 2 });
+      for (const flag of ["--secret=b-tls", "--service=b"]) {
+        expect((await rotateIn(files, "--namespace", "a", flag)).err).to.include("Secret a/b-tls does not exist");
+      }
+    });
   });
 });

@@ -1,8 +1,8 @@
+import { DEFAULT_CONFIG } from "@gatewright/server/program";
 import type { Command } from "commander";
 import { getServerIdentity } from "../arguments/cluster.ts";
-import { readServerNames, type ServerNames } from "../arguments/server-names.ts";
+import type { ServerNames } from "../arguments/server-names.ts";
 import { getCertificateSecretName } from "../manifests/objects/certificate.ts";
-import type { Terminal } from "../terminal/terminal.ts";
 
 export interface CertificateOptions {
   readonly config?: string;
@@ -21,7 +21,7 @@ export interface CertificateTarget {
 
 export function addCertificateOptions(command: Command): Command {
   return command
-    .option("-c, --config <file>", "configuration file to read the Secret and Service names from")
+    .option("-c, --config <file>", `the configuration file (default: ${DEFAULT_CONFIG}, if it exists)`)
     .option(
       "--namespace <name>",
       "namespace of the Secret and the Service (default: from the configuration file, or gatewright-system)",
@@ -31,15 +31,6 @@ export function addCertificateOptions(command: Command): Command {
       "name of the Secret (default: from the configuration file, or the Service's name with -tls)",
     )
     .option("--service <name>", "name of the Service (default: from the configuration file, or gatewright)");
-}
-
-/** Reads the names of a server's objects from the configuration file, if the user named one. */
-export async function readCertificateNames(
-  terminal: Pick<Terminal, "cwd">,
-  { config }: CertificateOptions,
-): Promise<ServerNames> {
-  // Without a file, the defaults of `deployment` apply.
-  return config === undefined ? { deployment: {} } : readServerNames(terminal, config);
 }
 
 /**
