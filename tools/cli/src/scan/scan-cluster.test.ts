@@ -302,6 +302,24 @@ describe("scanCluster(connection, options)", () => {
     expect((await scan([shop, ...workloads], [needsTeam()])).checked).to.equal(0);
   });
 
+  it("reports a nodeName in a template, but not one that the scheduler may have set", async () => {
+    const noNodeName = definePlugin({
+      name: "no-node-name",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object }, { deny }) {
+          if (object.spec.nodeName !== undefined) deny("bypasses the scheduler");
+        },
+      },
+    });
+    const metadata = { name: "web", namespace: "shop" };
+    const spec = { nodeName: "node-1" };
+    const deployment = { apiVersion: "apps/v1", kind: "Deployment", metadata, spec: { template: { spec } } };
+    const pod = { apiVersion: "v1", kind: "Pod", metadata, spec };
+    const { violations } = await scan([shop, deployment, pod], [noNodeName()]);
+    expect(violations.map(({ owner }) => owner)).to.deep.equal(["Deployment/web"]);
+  });
+
   describe("with Pods that differ from the template of their workload", () => {
     const noBadImage = definePlugin({
       name: "no-bad-image",

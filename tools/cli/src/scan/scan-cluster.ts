@@ -124,16 +124,16 @@ class ClusterScan {
 
   /** Reviews the Pods that workloads would create, and then the existing objects. */
   async #checkObjects(resources: ReadonlySet<string>, reviewer: ScanReviewer, username: string): Promise<void> {
-    const check = async (resource: string, object: KubernetesObject, reportedAs = object) => {
+    const check = async (resource: string, object: KubernetesObject, workload?: KubernetesObject) => {
       const request = createRequest({
         operation: "CREATE",
         resource,
         userInfo: findSystemCreator(resource, object) ?? { username, groups: ["system:authenticated"] },
-        object: withoutServerFields(object),
+        object: withoutServerFields(object, { isFromTemplate: workload !== undefined }),
         oldObject: null,
       });
       const findings = await reviewer.review(request);
-      if (findings !== undefined) this.#findings.add(reportedAs, findings, { isPod: resource === PODS });
+      if (findings !== undefined) this.#findings.add(workload ?? object, findings, { isPod: resource === PODS });
     };
     const templates = new TemplateIndex();
     for (const resource of resources.has(PODS) ? WORKLOADS : []) {
