@@ -99,20 +99,18 @@ export function createSubjects(
   };
 
   for (const source of given) addGivenObject(source, context);
-  // Create the updates first, or another overlay's unchanged copy of an object would count as its stored version.
-  const updated = [...(options.changes?.old.keys() ?? [])];
-  const updates = new Map(updated.map((source) => [source, createAppliedSubject(source, context)]));
+  // Create all requests first, or another overlay's copy of an object would count as its stored version.
+  const subjects = objects.map((source) =>
+    getPath(source.object, "kind") === "AdmissionReview"
+      ? createRecordedSubject(source, options.userInfo)
+      : createAppliedSubject(source, context),
+  );
+  const deletions = deleted.map((source) => createDeletedSubject(source, context));
   // The old manifests describe what exists in the cluster, unless `--objects` has the real object.
   for (const source of [...unchanged, ...deleted]) {
     const { object, resource } = resolveWithDefaults(source, context);
     if (cluster.find(resource, object) === undefined) cluster.put(resource, object);
   }
-  const subjects = objects.map((source) =>
-    getPath(source.object, "kind") === "AdmissionReview"
-      ? createRecordedSubject(source, options.userInfo)
-      : (updates.get(source) ?? createAppliedSubject(source, context)),
-  );
-  const deletions = deleted.map((source) => createDeletedSubject(source, context));
   for (const subject of subjects) storeSubject(subject, cluster);
   return [...subjects, ...deletions];
 }
