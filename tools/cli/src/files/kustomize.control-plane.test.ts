@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, realpath, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { dirname, join, relative } from "node:path";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
@@ -112,6 +112,41 @@ describe("gatewright review, for a folder with a kustomization", () => {
     expect(results).to.deep.equal([
       ["UPDATE Deployment shop/my-web", "k8s/prod/kustomization.yaml:1 spec.replicas: too many"],
     ]);
+  });
+
+  it("pairs each overlay with its own old version when overlays are added, renamed and deleted", async () => {
+    const overlay = (count: number) => `resources: [../../k8s/base]\nreplicas: [{ name: web, count: ${count} }]`;
+    await write({ "envs/prod/kustomization.yaml": overlay(5), "envs/staging/kustomization.yaml": overlay(2) });
+    git(folder.path(), "add", "envs");
+    git(folder.path(), "commit", "--quiet", "--message", "overlays");
+    const listChanges = async () => (await review("envs", "--old", "git:main")).results.map(([request]) => request);
+    const envs = join(folder.path(), "envs");
+
+    await write({ "envs/dev/kustomization.yaml": overlay(1) });
+    expect(await listChanges()).to.deep.equal(["CREATE Service default/web", "CREATE Deployment default/web"]);
+    await rm(join(envs, "dev"), { recursive: true });
+    await rename(join(envs, "prod"), join(envs, "world"));
+    expect(await listChanges()).to.deep.equal([]);
+    await rm(join(envs, "world"), { recursive: true });
+    expect(await listChanges()).to.deep.equal(["DELETE Service default/web", "DELETE Deployment default/web"]);
+  });
+
+  it("notes that the old version can't be built if its base is a submodule", async () => {
+    await write({
+      "vendor/kustomization.yaml": "resources: [web.yaml]",
+      "vendor/web.yaml": WEB,
+      "vendored/kustomization.yaml": "resources: [../vendor]",
+    });
+    const commit = git(folder.path(), "rev-parse", "HEAD");
+    git(folder.path(), "update-index", "--add", "--cacheinfo", `160000,${commit},vendor`);
+    git(folder.path(), "add", "vendored");
+    git(folder.path(), "commit", "--quiet", "--message", "submodule");
+    const terminal = createTestTerminal({ cwd: folder.path(), env: { PATH } });
+    await runGatewright(["review", "vendored", "--old", "git:main"], terminal);
+    expect(terminal.out()).to.match(
+      /^note .*vendored\/kustomization.yaml.*count as new: \.\.\/vendor does not exist$/m,
+    );
+    expect(terminal.out()).to.include("2 objects: 1 denied");
   });
 
   it("reports a kustomization that cannot be built", async () => {

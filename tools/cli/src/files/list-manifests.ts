@@ -23,6 +23,9 @@ interface Listing {
   readonly notes: readonly Note[];
 }
 
+/** A path doesn't exist, or is a folder without manifests. */
+export class NoManifestsError extends CommandError {}
+
 const isInsideAny = (parents: Iterable<string>, file: string) =>
   [...parents].some((folder) => file.startsWith(`${folder}${sep}`));
 const isKustomization = (file: string) => KUSTOMIZATION.test(basename(file));
@@ -38,17 +41,19 @@ export async function listManifests(
   path: string,
   isExcluded: (name: string) => boolean,
 ): Promise<Listing> {
-  const fail = (reason: string): never => {
-    throw new CommandError(`${oneLine(path)} ${reason}`, exitCodes.wrongUsage);
+  const fail = (reason: string, ErrorClass = CommandError): never => {
+    throw new ErrorClass(`${oneLine(path)} ${reason}`, exitCodes.wrongUsage);
   };
   const root = resolve(cwd, path);
-  const stats = await stat(root).catch((error) => fail(`cannot be read: ${describeFileError(error)}`));
+  const stats = await stat(root).catch((error) =>
+    fail(`cannot be read: ${describeFileError(error)}`, error.code === "ENOENT" ? NoManifestsError : CommandError),
+  );
   if (!stats.isDirectory()) return { files: [root], kustomizations: [], notes: [] };
   const allFiles = (await listFiles(root))
     .filter((file) => isManifest(basename(file)))
     .filter((file) => !isExcluded(relative(cwd, file).replaceAll(sep, "/")))
     .sort();
-  if (allFiles.length === 0) fail("has no .yaml, .yml or .json file");
+  if (allFiles.length === 0) fail("has no .yaml, .yml or .json file", NoManifestsError);
   const hiddenFolders = new Set(allFiles.flatMap((file) => findHiddenFolder(root, file) ?? []));
   const chartFolders = allFiles.filter((file) => basename(file) === "Chart.yaml").map((file) => dirname(file));
   if (chartFolders.includes(root)) {

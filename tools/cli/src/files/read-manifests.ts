@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { isAbsolute, relative, resolve } from "node:path";
+import { dirname, isAbsolute, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { SourceObject } from "@gatewright/simulator";
 import { type FileError, ManifestError, parseManifests } from "@gatewright/simulator/manifests";
@@ -16,9 +16,14 @@ const BUILD_CONCURRENCY = 4;
 
 const EMPTY_STDIN_MESSAGE = "standard input is empty: check the command before the pipe";
 
+export interface Manifest extends SourceObject {
+  /** The folder of the kustomization that built the object. `file` can be in a base that several of them share. */
+  readonly kustomization?: string;
+}
+
 export interface Manifests {
   /** All documents. Some are not Kubernetes objects, such as the values of a chart. */
-  readonly objects: readonly SourceObject[];
+  readonly objects: readonly Manifest[];
   /** Files and folders that were skipped, and the reasons. */
   readonly notes: readonly string[];
   readonly errors: readonly FileError[];
@@ -52,7 +57,7 @@ class ManifestReader {
   readonly #terminal: Terminal;
   readonly #excludePatterns: readonly RegExp[];
   readonly #parseCache: Map<string, readonly SourceObject[]>;
-  readonly #objects: SourceObject[] = [];
+  readonly #objects: Manifest[] = [];
   readonly #notes: string[] = [];
   readonly #errors: FileError[] = [];
 
@@ -119,7 +124,7 @@ class ManifestReader {
     }
   }
 
-  async #build(file: string, toDisplayPath: ToDisplayPath): Promise<SourceObject[]> {
+  async #build(file: string, toDisplayPath: ToDisplayPath): Promise<Manifest[]> {
     try {
       const { objects, errors } = await buildKustomization(file, this.#terminal.env, {
         isExcluded: (url) => this.#isExcluded(url),
@@ -129,6 +134,7 @@ class ManifestReader {
       return objects.map((object) => ({
         ...object,
         file: toDisplayPath(object.file ?? file),
+        kustomization: dirname(toDisplayPath(file)),
         locate(pointer) {
           const place = object.locate?.(pointer);
           return place && { ...place, file: toDisplayPath(place.file ?? file) };

@@ -1,6 +1,8 @@
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdir, rename, rm, symlink, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { describeWithGit } from "@gatewright/test-helpers/git";
 import { expect } from "chai";
@@ -44,6 +46,13 @@ describeWithGit("gatewright review --old", () => {
       return `${operation} ${place.file} ${name} ${result}`;
     });
     return { code, results: results.sort(), err: terminal.err() };
+  }
+
+  async function writeAll(files: Readonly<Record<string, string>>) {
+    for (const [file, text] of Object.entries(files)) {
+      await mkdir(dirname(join(folder.path(), file)), { recursive: true });
+      await folder.write(file, text);
+    }
   }
 
   before(async () => {
@@ -147,6 +156,77 @@ describeWithGit("gatewright review --old", () => {
     const args = ["-", "--old", old, "--objects", old];
     const { results } = await review(repository(), args, changed);
     expect(results).to.deep.equal(["UPDATE - a allowed"]);
+  });
+
+  it("exits with 2 instead of comparing a path with itself", async () => {
+    await writeAll({ "outside/a.yaml": pod("a", 0) });
+    await symlink("repository", join(folder.path(), "alias"));
+    for (const args of [
+      ["../outside", "--old", "../base"],
+      ["k8s", "../outside", "--old", "../base"],
+      ["/dev/null", "--old", "git:main"],
+      ["k8s", "--old", "."],
+      ["k8s", "--old", "../alias"],
+      ["k8s", "--old", "k8s/"],
+      ["k8s/api.yaml", "--old", "k8s"],
+      ["k8s/api.yaml", "--old", "./k8s/api.yaml"],
+    ]) {
+      const { code, err } = await review(repository(), args);
+      expect(code, args.join(" ")).to.equal(2);
+      expect(err).to.include("with itself");
+    }
+  });
+
+  it("finds the old version of a path outside the working directory", async () => {
+    const args = ["../other.yaml", join(repository(), "k8s/legacy.yaml"), "-c", "../gatewright.yaml"];
+    for (const source of ["git:main", "../../base/k8s"]) {
+      const { results } = await review(join(repository(), "k8s"), [...args, "--old", source]);
+      expect(results).to.deep.equal(["DELETE legacy.yaml gone denied"]);
+    }
+  });
+
+  it("takes an empty file for a deletion, but not input that it can't read", async () => {
+    await writeAll({ "empty.yaml": "", "charts/old/app/a.yaml": pod("a", 5), "charts/app/Chart.yaml": "name: app" });
+    const run = (path: string, source: string) =>
+      review(join(folder.path(), "charts"), [path, "--old", source, "-c", "../repository/gatewright.yaml"]);
+    expect((await run("../empty.yaml", "old/app/a.yaml")).results).to.deep.equal(["DELETE old/app/a.yaml a allowed"]);
+    for (const [path, source, message] of [
+      ["-", "old/app/a.yaml", "standard input is empty"],
+      ["-", "old", "standard input is empty"],
+      ["typo.yaml", "old/app/a.yaml", "does not exist"],
+      ["app", "old", "is a Helm chart"],
+    ] as const) {
+      const { code, err } = await run(path, source);
+      expect(code, `${path} --old ${source}`).to.equal(2);
+      expect(err).to.include(message);
+    }
+  });
+
+  it("compares two pipes", async () => {
+    const texts = { "new.pipe": pod("a", 0), "old.pipe": `${pod("a", 5)}---${pod("gone", 5)}` };
+    const cwd = folder.path();
+    execFileSync("mkfifo", Object.keys(texts), { cwd });
+    const writers = Object.entries(texts).map((args) => spawn("sh", ["-c", 'echo "$1" > "$0"', ...args], { cwd }));
+    const closed = Promise.all(writers.map((writer) => once(writer, "close")));
+    try {
+      const { results } = await review(cwd, ["new.pipe", "--old", "old.pipe", "-c", "repository/gatewright.yaml"]);
+      expect(results).to.deep.equal(["DELETE old.pipe gone denied", "UPDATE new.pipe a denied"]);
+    } finally {
+      for (const writer of writers) writer.kill();
+      await closed;
+    }
+  });
+
+  it("reviews a copy of an unchanged object as a creation, however the paths are written", async () => {
+    const copy = pod("a", 0);
+    await writeAll({ "copy/old/k8s/staging.yaml": copy, "copy/k8s/staging.yaml": copy, "copy/k8s/prod.yaml": copy });
+    const cwd = join(folder.path(), "copy");
+    for (const path of ["k8s", join(cwd, "k8s")]) {
+      for (const source of ["old", "old/k8s"]) {
+        const { results } = await review(cwd, [path, "--old", source, "-c", "../repository/gatewright.yaml"]);
+        expect(results).to.deep.equal([`CREATE ${path}/prod.yaml a denied`]);
+      }
+    }
   });
 
   it("runs no command from a bare repository that a pull request contains", async () => {

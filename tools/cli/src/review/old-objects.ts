@@ -1,12 +1,14 @@
-import { mkdtemp, rm, stat } from "node:fs/promises";
+import { mkdtemp, realpath, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, relative, resolve } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { SourceObject } from "@gatewright/simulator";
 import type { Changes } from "@gatewright/simulator/manifests";
 import { asString, getPath } from "@gatewright/simulator/unstructured";
-import type { Manifests, ReadOptions } from "../files/read-manifests.ts";
+import { NoManifestsError } from "../files/list-manifests.ts";
+import type { Manifest, Manifests, ReadOptions } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
+import { oneLine } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkOutMergeBase } from "./git-checkout.ts";
 import { readObjects } from "./read-objects.ts";
@@ -22,7 +24,7 @@ const isError = (value: unknown): value is CommandError => value instanceof Comm
  * @param source - `git:REF`, a file with the old manifests, or a folder with an old version of the working directory.
  *   For standard input, the folder has the old manifests
  * @param namespace - default namespace of the objects
- * @throws CommandError if the old version cannot be found
+ * @throws CommandError if either version cannot be found, or if both are the same files
  */
 export async function readChanges(
   terminal: Terminal,
@@ -30,45 +32,67 @@ export async function readChanges(
   source: string,
   { namespace, exclude }: { readonly namespace: string } & ReadOptions,
 ): Promise<Manifests & { readonly changes: Changes }> {
+  const { cwd } = terminal;
   // Share the parse cache, because most files are the same in both versions.
   const options = { exclude, parseCache: new Map() };
   const current = await readEach(terminal, paths, options);
-  let old = await readOldVersion(terminal, paths, source, options);
+  const oldVersion = await readOldVersion(terminal, paths, source, options);
+  for (const [index, result] of current.entries()) {
+    // A path without manifests counts as deleted only if the old version has that path. Otherwise, it may be a typo.
+    const isDeleted = result instanceof NoManifestsError && Array.isArray(oldVersion) && !isError(oldVersion[index]);
+    if (isError(result) && !isDeleted) throw result;
+  }
+  let old = [oldVersion].flat();
   // If a folder has none of the paths, it isn't a copy of the working directory but holds the manifests themselves, as
   // in `review new --old old`.
-  const isManifestFolder = !source.startsWith("git:") && old.every(isError) && !current.some(isError);
-  if (isManifestFolder) old = await readEach(terminal, [source], options);
-  // A path may be new or deleted, so fail only if it has no manifests in either version.
-  const missingPathError = current.find((result, index) => isError(result) && isError(old[index] ?? result));
-  if (missingPathError instanceof CommandError) throw missingPathError;
+  const isManifestFolder = !source.startsWith("git:") && old.every(isError);
+  if (isManifestFolder) {
+    for (const path of paths) await assertNotItself(cwd, path, source, source);
+    old = await readEach(terminal, [source], options);
+  }
+  const isSamePath = (path: string, oldPath: string) => {
+    if (!isManifestFolder) return resolve(cwd, path) === resolve(cwd, oldPath);
+    const pathInFolder = relative(resolve(cwd, source), resolve(cwd, oldPath));
+    return paths.some((folder) => resolve(cwd, path) === resolve(cwd, folder, pathInFolder));
+  };
   const currentManifests = current.flatMap((result) => (isError(result) ? [] : result));
-  const oldObjects = old
-    .flatMap((result) => (isError(result) ? [] : result.objects))
+  const oldManifests = old.flatMap((result) => (isError(result) ? [] : result));
+  const oldObjects = oldManifests
+    .flatMap(({ objects }) => objects)
     // Ignore old AdmissionReviews, because the API server doesn't store them.
     .filter(({ object }) => getPath(object, "kind") !== "AdmissionReview");
   const currentObjects = currentManifests.flatMap(({ objects }) => objects);
-  const { changed, unchanged, deleted, old: oldVersions } = findChanges(currentObjects, oldObjects, namespace);
+  const {
+    changed,
+    unchanged,
+    deleted,
+    old: oldVersions,
+  } = findChanges(currentObjects, oldObjects, namespace, isSamePath);
   // Don't infer deletions from such a folder, because it can also contain manifests that are outside `paths`.
   const changes = { unchanged, old: oldVersions, deleted: isManifestFolder ? [] : deleted };
   const isAllNew = changes.old.size + changes.deleted.length + changes.unchanged.length === 0;
-  const note = isAllNew
-    ? "--old has none of these files, so all objects are new"
-    : `unchanged, and therefore not reviewed: ${changes.unchanged.length}`;
+  const unreadableNotes = oldManifests
+    .flatMap(({ errors }) => errors)
+    .map(({ place, message }) => `cannot read the old ${place.file}, so its objects may count as new: ${message}`);
+  const note =
+    isAllNew && unreadableNotes.length === 0
+      ? "--old has none of these files, so all objects are new"
+      : `unchanged, and therefore not reviewed: ${changes.unchanged.length}`;
   return {
     objects: changed,
     changes,
-    notes: [...currentManifests.flatMap(({ notes }) => notes), note],
+    notes: [...unreadableNotes, ...currentManifests.flatMap(({ notes }) => notes), note],
     errors: currentManifests.flatMap(({ errors }) => errors),
   };
 }
 
-/** Reads each path in the old version. For an old file, or for standard input, there is a single result. */
+/** Reads each path in the old version. For an old file or pipe, or for standard input, reads `source` as a whole. */
 async function readOldVersion(
   terminal: Terminal,
   paths: readonly string[],
   source: string,
   options: ReadOptions,
-): Promise<ReadResult[]> {
+): Promise<ReadResult[] | Manifests> {
   const { cwd } = terminal;
   const tempFolder = await mkdtemp(join(tmpdir(), "gatewright-old-"));
   try {
@@ -80,12 +104,28 @@ async function readOldVersion(
       const message = `--old ${source} does not exist; for a git ref, use --old git:${source}`;
       throw new CommandError(message, exitCodes.wrongUsage);
     }
-    if (stats.isFile() || paths.includes("-")) return [await readObjects(terminal, [source], options)];
-    const oldPaths = paths.map((path) => relative(cwd, resolve(cwd, path)) || ".");
-    return await readEach({ ...terminal, cwd: root }, oldPaths, options);
+    if (!stats.isDirectory() || paths.includes("-")) {
+      for (const path of paths) await assertNotItself(cwd, path, root, source);
+      return await readObjects(terminal, [source], options);
+    }
+    const toRelative = (path: string) => relative(cwd, resolve(cwd, path)) || ".";
+    for (const path of paths) await assertNotItself(cwd, path, resolve(root, toRelative(path)), source);
+    return await readEach({ ...terminal, cwd: root }, paths.map(toRelative), options);
   } finally {
     await rm(tempFolder, { recursive: true });
   }
+}
+
+/** @throws CommandError if `oldPath` is or contains `path`, because all of its objects would count as unchanged */
+async function assertNotItself(cwd: string, path: string, oldPath: string, source: string): Promise<void> {
+  if (path === "-") return;
+  // A pipe or a deleted file has no real path.
+  const toPrefix = async (file: string) => join(await realpath(file).catch(() => file), sep);
+  if (!(await toPrefix(resolve(cwd, path))).startsWith(await toPrefix(resolve(cwd, oldPath)))) return;
+  const remedy = source.startsWith("git:")
+    ? "run the command in the repository that has these files and use a relative path, or use --old FILE"
+    : "keep the two versions side by side, and run the command in their parent folder: gatewright review new --old old";
+  throw new CommandError(oneLine(`--old ${source} would compare ${path} with itself; ${remedy}`), exitCodes.wrongUsage);
 }
 
 async function readEach(terminal: Terminal, paths: readonly string[], options: ReadOptions): Promise<ReadResult[]> {
@@ -106,11 +146,13 @@ async function readEach(terminal: Terminal, paths: readonly string[], options: R
  * as new or deleted.
  *
  * @param namespace - default namespace of the objects
+ * @param isSamePath - returns whether a path of the old version corresponds to a current one
  */
 function findChanges(
-  objects: readonly SourceObject[],
-  old: readonly SourceObject[],
+  objects: readonly Manifest[],
+  old: readonly Manifest[],
   namespace: string,
+  isSamePath: (path: string, oldPath: string) => boolean,
 ): Changes & { readonly changed: readonly SourceObject[] } {
   const getName = ({ object }: SourceObject) => asString(getPath(object, "metadata", "name"));
   const getId = (source: SourceObject): string => {
@@ -125,15 +167,22 @@ function findChanges(
   };
   const unpairedOld = Map.groupBy(old, getId);
   const oldVersions = new Map<SourceObject, SourceObject>();
-  const pairUp = (object: SourceObject, accepts: (candidate: SourceObject) => boolean) => {
+  const pairUp = (object: SourceObject, accepts: (candidate: Manifest) => boolean) => {
+    if (oldVersions.has(object)) return;
     const candidates = unpairedOld.get(getId(object)) ?? [];
     const match = candidates.find(accepts);
-    if (match === undefined || oldVersions.has(object)) return;
+    if (match === undefined) return;
     oldVersions.set(object, match);
     candidates.splice(candidates.indexOf(match), 1);
   };
-  // Several files can define the same object, so pair up within each file before looking for moved objects.
-  for (const object of objects) pairUp(object, ({ file }) => file === object.file);
+  // Several overlays or files can define the same object, so pair up within each before looking for moved objects.
+  for (const key of ["kustomization", "file"] as const) {
+    for (const object of objects) {
+      const path = object[key];
+      if (path === undefined) continue;
+      pairUp(object, (candidate) => candidate[key] !== undefined && isSamePath(path, candidate[key]));
+    }
+  }
   for (const object of objects) pairUp(object, () => true);
   const { changed = [], unchanged = [] } = Object.groupBy(objects, (source) =>
     isDeepStrictEqual(source.object, oldVersions.get(source)?.object) ? "unchanged" : "changed",
