@@ -16,6 +16,21 @@ const PLUGINS = {
     handle: ({ object }) => void ((object.metadata.labels ??= {}).policy = "strict"),
   },
   validate: { on: { "v1/pods": ["CREATE"] }, handle: (_, { deny }) => deny("no Pods") }`,
+  "images.mjs": `validate: {
+    on: { "v1/pods": ["CREATE"] },
+    handle({ object }, { deny, warn }) {
+      const { image } = object.spec.containers[0];
+      if (image === "latest") deny("no tag");
+      if (image === "pending") deny("not scanned yet", { retryAfterSeconds: 1 });
+      if (image === "old") warn("outdated");
+      if (image === "broken") throw new Error("no registry");
+    },
+  }`,
+  "reader.mjs": `reads: { "v1/namespaces": () => true },
+  mutate: {
+    on: { "v1/pods": ["CREATE"] },
+    handle: async ({ namespace }, { cluster }) => void (await cluster.get("v1/namespaces", namespace)),
+  }`,
 };
 const echo = { plugins: [{ plugin: "./echo.mjs" }] };
 const strict = { plugins: [{ plugin: "./strict.mjs" }] };
@@ -42,7 +57,7 @@ describe("gatewright review, with objects that depend on others", () => {
     flags: Record<string, object[]>,
     webhooks: object = { "a.example.com": echo },
   ) {
-    const files: Record<string, string> = { "gatewright.yaml": JSON.stringify({ webhooks }) };
+    const files: Record<string, string> = { "gatewright.yaml": JSON.stringify({ cluster: {}, webhooks }) };
     for (const [file, hooks] of Object.entries(PLUGINS)) {
       files[file] = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
         export default definePlugin({ name: "${file.replace(".mjs", "")}", ${hooks} });`;
@@ -99,6 +114,12 @@ describe("gatewright review, with objects that depend on others", () => {
     expect(oldObject.data).to.deep.equal({ size: "100" });
   });
 
+  it("deletes the removed copy of an object, and not another overlay's", async () => {
+    const staging = configMap({});
+    const { oldObject } = await getReceived([staging], { old: [staging, configMap({}, { protected: "true" })] });
+    expect(oldObject.data).to.deep.equal({ protected: "true" });
+  });
+
   it("doesn't take the removal of an empty namespace for a deletion", async () => {
     expect((await getReceived([configMap({})], { old: [configMap({ namespace: "" })] })).object).not.to.equal(null);
   });
@@ -110,6 +131,39 @@ describe("gatewright review, with objects that depend on others", () => {
       configMap({ namespace: "shop" }),
     ];
     expect(await review(objects, {}, { "a.example.com": strict, "b.example.com": selecting })).to.have.length(1);
+  });
+
+  describe("for a workload whose Namespace isn't given", () => {
+    const images = { plugin: "./images.mjs" };
+    const selective = { "a.example.com": { plugins: [images], namespaceSelector: { matchLabels: { team: "a" } } } };
+    const withImage = (image: string) => [
+      { ...deployment(), spec: { template: { spec: { containers: [{ name: "a", image }] } } } },
+    ];
+
+    it("warns about the results of a webhook that may receive the Pods", async () => {
+      for (const [image, message] of [
+        ["latest", /^the Pods may be denied: no tag; .*--objects FILE$/],
+        ["broken", /^the Pods cannot be reviewed: no registry/],
+        ["old", /^for the Pods: outdated/],
+      ] as const) {
+        expect((await review(withImage(image), {}, selective)).join()).to.match(message);
+      }
+    });
+
+    it("doesn't warn about allowed Pods or a temporary denial", async () => {
+      for (const image of ["good", "pending"]) expect(await review(withImage(image), {}, selective)).to.deep.equal([]);
+    });
+
+    it("warns if a mutator that reads the Namespace ends the review of the Pods", async () => {
+      const webhooks = { "a.example.com": { plugins: [{ plugin: "./reader.mjs" }, images] } };
+      expect((await review(withImage("latest"), {}, webhooks)).join()).to.match(
+        /^the Pods cannot be reviewed: .*v1\/namespaces.*--objects FILE/,
+      );
+      const objects = [{ apiVersion: "v1", kind: "Namespace", metadata: { name: "default" } }];
+      expect(await review(withImage("latest"), { objects }, webhooks)).to.deep.equal([
+        "the Pods will be denied: no tag",
+      ]);
+    });
   });
 
   it("warns about denied Pods although the same plugin changes their workload", async () => {
