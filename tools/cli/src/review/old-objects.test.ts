@@ -177,6 +177,13 @@ describeWithGit("gatewright review --old", () => {
     }
   });
 
+  it("compares a worktree with the checkout that contains it", async () => {
+    await writeAll({ "checkout/a.yaml": pod("a", 5), "checkout/.worktree/a.yaml": pod("a", 0) });
+    const args = [".", "--old", "..", "-c", join(repository(), "gatewright.yaml")];
+    const { results } = await review(join(folder.path(), "checkout/.worktree"), args);
+    expect(results).to.deep.equal(["UPDATE a.yaml a denied"]);
+  });
+
   it("finds the old version of a path outside the working directory", async () => {
     const args = ["../other.yaml", join(repository(), "k8s/legacy.yaml"), "-c", "../gatewright.yaml"];
     for (const source of ["git:main", "../../base/k8s"]) {

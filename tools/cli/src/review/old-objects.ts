@@ -47,7 +47,7 @@ export async function readChanges(
   // in `review new --old old`.
   const isManifestFolder = !source.startsWith("git:") && old.every(isError);
   if (isManifestFolder) {
-    for (const path of paths) await assertNotItself(cwd, path, source, source);
+    for (const path of paths) await assertNotItself(cwd, path, source, source, { orParent: true });
     old = await readEach(terminal, [source], options);
   }
   const isSamePath = (path: string, oldPath: string) => {
@@ -116,12 +116,24 @@ async function readOldVersion(
   }
 }
 
-/** @throws CommandError if `oldPath` is or contains `path`, because all of its objects would count as unchanged */
-async function assertNotItself(cwd: string, path: string, oldPath: string, source: string): Promise<void> {
+/**
+ * @param options - `orParent` also rejects a folder that contains `path`
+ * @throws CommandError if `oldPath` is `path`, because all of its objects would count as unchanged
+ */
+async function assertNotItself(
+  cwd: string,
+  path: string,
+  oldPath: string,
+  source: string,
+  { orParent = false } = {},
+): Promise<void> {
   if (path === "-") return;
   // A pipe or a deleted file has no real path.
   const toPrefix = async (file: string) => join(await realpath(file).catch(() => file), sep);
-  if (!(await toPrefix(resolve(cwd, path))).startsWith(await toPrefix(resolve(cwd, oldPath)))) return;
+  const current = await toPrefix(resolve(cwd, path));
+  const old = await toPrefix(resolve(cwd, oldPath));
+  const isItself = orParent ? current.startsWith(old) : current === old;
+  if (!isItself) return;
   const remedy = source.startsWith("git:")
     ? "run the command in the repository that has these files and use a relative path, or use --old FILE"
     : "keep the two versions side by side, and run the command in their parent folder: gatewright review new --old old";
