@@ -44,7 +44,7 @@ export async function readServerNames({ cwd }: Pick<Terminal, "cwd">, config: st
 export async function findServerNames(
   terminal: Pick<Terminal, "cwd">,
   config: string | undefined,
-  isIdentified: boolean,
+  isIdentified = false,
 ): Promise<ServerNames> {
   if (config !== undefined) return readServerNames(terminal, config);
   try {

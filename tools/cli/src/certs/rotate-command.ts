@@ -33,8 +33,10 @@ export function rotateCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, options: RotateCommandOptions): Promise<void> {
-  const isIdentified = Boolean(options.namespace && (options.secret || options.service));
-  const target = selectCertificate(options, await findServerNames(terminal, options.config, isIdentified));
+  const { config, service, secret, namespace } = options;
+  // These flags can name another server, whose names must not be completed with the project's.
+  const ignoresProject = config === undefined && Boolean(service || (secret && namespace));
+  const target = selectCertificate(options, ignoresProject ? {} : await findServerNames(terminal, config));
   terminal.stderr.write(`rotating the CA in Secret ${target.secret.namespace}/${target.secret.name}\n`);
   // Import the implementation lazily, so that `--help` and other commands start quickly.
   const { rotateCa } = await import("./rotate.ts");

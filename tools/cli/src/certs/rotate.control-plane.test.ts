@@ -159,6 +159,11 @@ describe("gatewright certs rotate, with a real API server", () => {
       expect(await readCaBundle()).not.to.equal(oldBundle);
     });
 
+    it("doesn't rotate the project's CA if --service names another server", async () => {
+      const { err } = await rotateIn({ "gatewright.yaml": FILE }, "--namespace", "default", "--service", "other");
+      expect(err).to.include("Secret default/other-tls does not exist");
+    });
+
     it("uses the default names outside a project", async () => {
       expect((await rotateIn({})).err).to.include("Secret gatewright-system/gatewright-tls does not exist");
     });
