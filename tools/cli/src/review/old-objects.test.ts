@@ -192,11 +192,13 @@ describeWithGit("gatewright review --old", () => {
     }
   });
 
-  it("takes an empty file for a deletion, but not input that it can't read", async () => {
+  it("takes an empty file or folder for a deletion, but not input that it can't read", async () => {
     await writeAll({ "empty.yaml": "", "charts/old/app/a.yaml": pod("a", 5), "charts/app/Chart.yaml": "name: app" });
     const run = (path: string, source: string) =>
       review(join(folder.path(), "charts"), [path, "--old", source, "-c", "../repository/gatewright.yaml"]);
     expect((await run("../empty.yaml", "old/app/a.yaml")).results).to.deep.equal(["DELETE old/app/a.yaml a allowed"]);
+    await writeAll({ "charts/emptied/.gitkeep": "" });
+    expect((await run("emptied", "old/app/a.yaml")).results).to.deep.equal(["DELETE old/app/a.yaml a allowed"]);
     for (const [path, source, message] of [
       ["-", "old/app/a.yaml", "standard input is empty"],
       ["-", "old", "standard input is empty"],

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mkdtemp, realpath, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative, resolve, sep } from "node:path";
@@ -38,8 +39,11 @@ export async function readChanges(
   const current = await readEach(terminal, paths, options);
   const oldVersion = await readOldVersion(terminal, paths, source, options);
   for (const [index, result] of current.entries()) {
-    // A path without manifests counts as deleted only if the old version has that path. Otherwise, it may be a typo.
-    const isDeleted = result instanceof NoManifestsError && Array.isArray(oldVersion) && !isError(oldVersion[index]);
+    // A missing path counts as deleted only if the old version has that path. Otherwise, it may be a typo.
+    const isKnownPath = Array.isArray(oldVersion)
+      ? !isError(oldVersion[index])
+      : existsSync(resolve(cwd, paths[index] ?? ""));
+    const isDeleted = result instanceof NoManifestsError && isKnownPath;
     if (isError(result) && !isDeleted) throw result;
   }
   let old = [oldVersion].flat();
