@@ -405,12 +405,14 @@ describe("the code of the guides", () => {
     const { kubeconfig } = await useControlPlane(import.meta.filename);
     const cluster = await connectCluster({ kubeconfig });
     try {
-      await cluster.create("v1/namespaces", namespace("shop"), { fieldManager: "test" });
+      await cluster.create("v1/namespaces", namespace("policies-system"), { fieldManager: "test" });
       const folder = await writeGuide("../reference/server", (code) =>
         code.replace("serve({", 'serve({ port: 0, host: "127.0.0.1",'),
       );
       await expectPatch(await start(folder, "main.ts", { KUBECONFIG: kubeconfig }));
-      expect(await cluster.get("v1/secrets", "policies-tls", { namespace: "shop" })).to.have.property("data");
+      expect(await cluster.get("v1/secrets", "policies-tls", { namespace: "policies-system" })).to.have.property(
+        "data",
+      );
     } finally {
       await cluster.close();
     }
