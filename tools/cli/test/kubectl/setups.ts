@@ -343,7 +343,7 @@ const proxies: Row[] = [
     (c) => ({
       // The certificate has the address of the `kubernetes` Service.
       cluster: {
-        server: `https://10.0.0.1:${c.port}`,
+        server: `https://127.96.0.1:${c.port}`,
         ...trusting(c.plane.ca),
         "proxy-url": `socks5://${c.proxies.addresses.socks}`,
       },
