@@ -363,7 +363,7 @@ describe("the inspector page", () => {
     const download = await downloading;
     expect(download.suggestedFilename()).to.equal("web.jsonl");
     const line = await readFile(await download.path(), "utf8");
-    expect(JSON.parse(line)).to.deep.equal(store.list()[0]);
+    expect(JSON.parse(line)).to.deep.equal([...store.list()][0]);
   });
 
   it("explains for any object why a webhook is not called", async () => {

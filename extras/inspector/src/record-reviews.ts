@@ -57,7 +57,9 @@ function createReviewHook(
       const times = { time, milliseconds: performance.now() - startedAt, timeoutMs: endpoint.timeoutSeconds * 1_000 };
       const raw = { endpoint, request, outcome, plugins, times };
       try {
-        if (isWithinBudget) {
+        // Check again, because concurrent reviews may have used up the budget in the meantime.
+        budget.refill();
+        if (isWithinBudget && !budget.isExhausted) {
           budget.spend(() => record(toRecordedReview(raw)));
         } else if (outcome.kind !== "allow") {
           // Record denials and errors even when over budget, so that a flood of large reviews can't hide them.

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { measureKeptMegabytes } from "../../../packages/core/test/kept-memory.ts";
 import { createRedactor } from "./redact.ts";
 
 describe("createRedactor()", () => {
@@ -160,8 +161,9 @@ describe("createRedactor()", () => {
 
     it("finds a long secret in a text that almost matches it everywhere", () => {
       const { collect, redact: redactAll } = createRedactor();
-      collect({ env: [{ name: "A", value: `${long}b${long}` }] });
-      expect(redactAll(`${long.repeat(4)}b${long}!`)).to.equal(`${long.repeat(3)}(removed)!`);
+      const part = "a".repeat(200_000);
+      collect({ env: [{ name: "A", value: `${part}b${part}` }] });
+      expect(redactAll(`${part.repeat(4)}b${part}!`)).to.equal(`${part.repeat(3)}(removed)!`);
     });
 
     it("gives up if many long secrets almost match a large text", () => {
@@ -172,10 +174,24 @@ describe("createRedactor()", () => {
 
     it("collects many reads after many names", () => {
       const { collect, redact: redactAll } = createRedactor();
-      collect(Array.from({ length: 80_000 }, (_, index) => ({ name: `name-${index}` })));
+      collect(Array.from({ length: 20_000 }, (_, index) => ({ name: `name-${index}` })));
       collect({ password: "hunter2" });
-      for (let read = 0; read < 150_000; read++) collect(undefined);
+      for (let read = 0; read < 45_000; read++) collect(undefined);
       expect(redactAll("name-1 hunter2")).to.equal("name-1 (removed)");
+    });
+
+    it("copies objects with numeric keys compactly", () => {
+      const json = '{"1023":"a","2575":"b","__proto__":{"c":1}}';
+      const terms = Array<unknown>(100).fill(JSON.parse(json));
+      const copies: unknown[] = [];
+      // With `Object.fromEntries`, they would take 60 MB.
+      expect(measureKeptMegabytes(() => copies.push(redact(terms)))).to.be.below(5);
+      expect(JSON.stringify(copies[0])).to.equal(JSON.stringify(terms));
+    });
+
+    it("visits at most 4 million characters", () => {
+      createRedactor().collect(Array<string>(7).fill(long));
+      expect(() => createRedactor().collect(Array<string>(8).fill(long))).to.throw(RangeError, "too complex");
     });
 
     it("gives up if reads or messages repeat a large value many times", () => {

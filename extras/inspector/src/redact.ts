@@ -17,6 +17,8 @@ const SECRET_FIELD =
 /** A name that matches `SECRET_FIELD`. It's put into the path of a value to mark that value as a secret. */
 const SECRET_MARKER = "password";
 
+const NUMERIC_KEY = /^\d+$/;
+
 /** A command-line flag without a value: `--token`, `-pass`. */
 const FLAG = /^--?[\w-]{1,100}$/;
 
@@ -49,9 +51,9 @@ const MAX_SEARCHES = 100_000;
 
 /**
  * Maximum number of characters to visit. The size of a request doesn't limit them, because messages and cluster reads
- * can repeat a large value for each item of a list.
+ * can repeat a large value for each item of a list. Half as many wouldn't cover large CRDs.
  */
-const MAX_CHARACTERS = 16_000_000;
+const MAX_CHARACTERS = 4_000_000;
 
 /** Visiting a value takes about as long as checking this many characters. */
 const CHARACTERS_PER_VALUE = 40;
@@ -178,12 +180,12 @@ class RedactingVisitor {
       const field = hasSecretValue && key === "value" ? SECRET_MARKER : key;
       entries.push([this.#redactText(key), this.#visit(member, isInSecret, this.#appendKey(parent, field))]);
     }
-    return Object.fromEntries(entries);
+    return toCompactObject(entries);
   }
 
   #appendKey(parent: Path, key: string): Path {
     this.#countCharacters(key.length);
-    const isIndex = /^\d+$/.test(key);
+    const isIndex = NUMERIC_KEY.test(key);
     return {
       depth: parent.depth + 1,
       key,
@@ -245,6 +247,15 @@ export function withoutPublicFields(cached: unknown): unknown {
   const secret = Object(cached) as Partial<KubernetesObject>;
   if (secret.apiVersion !== "v1" || secret.kind !== "Secret") return cached;
   return { ...secret, apiVersion: undefined, kind: undefined, type: undefined, metadata: secret.metadata?.annotations };
+}
+
+/** Like `Object.fromEntries`, which would allocate 12 KB for each `{"1023":0}`, as if it were an array. */
+function toCompactObject(entries: readonly [string, unknown][]): object {
+  if (!entries.some(([key]) => NUMERIC_KEY.test(key))) return Object.fromEntries(entries);
+  const members = entries.map(([key]) => `${JSON.stringify(key)}:null`);
+  const object = JSON.parse(`{${members.join()}}`) as Record<string, unknown>;
+  for (const [key, value] of entries) object[key] = value;
+  return object;
 }
 
 function toLookupKey(text: string): string {

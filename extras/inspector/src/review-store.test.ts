@@ -14,7 +14,7 @@ describe("ReviewStore", () => {
     store.subscribe(({ removed: id }) => void (id !== undefined && removed.push(id)));
     store.add(createReview("denied", "denied"));
     for (let index = 0; index < 600; index++) store.add(createReview(`${index}`, "allowed"));
-    expect(store.list()).to.have.length(500);
+    expect([...store.list()]).to.have.length(500);
     expect(store.get("denied")).not.to.equal(undefined);
     // 601 reviews were added, and 500 remain.
     expect(removed).to.have.length(101);
@@ -32,7 +32,15 @@ describe("ReviewStore", () => {
     for (let index = 0; index < 40; index++) {
       store.add(createReview(`${index}`, "denied", "x".repeat(1_000_000)));
     }
-    expect(store.list()).to.have.length(16);
+    expect([...store.list()]).to.have.length(16);
+  });
+
+  it("needs no more memory for numeric keys than for their text", () => {
+    const store = new ReviewStore();
+    const patch = [{ op: "add", path: "/x", value: Array<object>(5_000).fill({ 34: 0 }) }] as const;
+    const megabytes = measureKeptMegabytes((text) => store.add({ ...createReview(text.slice(0, 5), "denied"), patch }));
+    // The parsed objects would take 35 MB.
+    expect(megabytes).to.be.below(5);
   });
 
   it("doesn't retain the large strings that a review's values were sliced from", () => {

@@ -16,18 +16,17 @@ export type StoreListener = (change: { added?: RecordedReview; removed?: string 
  * @internal
  */
 export class ReviewStore {
-  readonly #reviews = new Map<string, { review: RecordedReview; size: number }>();
+  /** The reviews as JSON, because parsed objects can take 50 times as much memory. */
+  readonly #reviews = new Map<string, { text: string; result: RecordedReview["result"] }>();
   readonly #listeners = new Set<StoreListener>();
   #totalSize = 0;
 
   /** Adds a review, or replaces the one with the same ID. Then evicts reviews until the store is within its limits. */
   add(review: RecordedReview): void {
     const text = JSON.stringify(review);
-    const size = text.length;
     this.#remove(review.id);
-    // Store a copy, because a sliced string in V8 retains the whole original, which `size` doesn't count.
-    this.#reviews.set(review.id, { review: JSON.parse(text) as RecordedReview, size });
-    this.#totalSize += size;
+    this.#reviews.set(review.id, { text, result: review.result });
+    this.#totalSize += text.length;
     this.#notify({ added: review });
     while (this.#reviews.size > MAX_REVIEWS || this.#totalSize > MAX_CHARACTERS) {
       const evictedId = this.#findNextToEvict();
@@ -37,12 +36,13 @@ export class ReviewStore {
   }
 
   get(id: string): RecordedReview | undefined {
-    return this.#reviews.get(id)?.review;
+    const stored = this.#reviews.get(id);
+    return stored && (JSON.parse(stored.text) as RecordedReview);
   }
 
-  /** Returns all reviews, oldest first. */
-  list(): RecordedReview[] {
-    return [...this.#reviews.values()].map(({ review }) => review);
+  /** Yields all reviews, oldest first. They are parsed one at a time, because together they may not fit in memory. */
+  *list(): Generator<RecordedReview> {
+    for (const { text } of this.#reviews.values()) yield JSON.parse(text) as RecordedReview;
   }
 
   /** @returns a function that unsubscribes */
@@ -56,13 +56,13 @@ export class ReviewStore {
   }
 
   #remove(id: string): void {
-    this.#totalSize -= this.#reviews.get(id)?.size ?? 0;
+    this.#totalSize -= this.#reviews.get(id)?.text.length ?? 0;
     this.#reviews.delete(id);
   }
 
   /** Returns the ID of the oldest allowed review, or of the oldest review overall if few allowed ones remain. */
   #findNextToEvict(): string {
-    const reviews = this.list();
+    const reviews = [...this.#reviews].map(([id, { result }]) => ({ id, result }));
     const allowed = reviews.filter(({ result }) => result === "allowed" || result === "changed");
     const [oldest] = allowed.length > PROTECTED_ALLOWED_REVIEWS ? allowed : reviews;
     return oldest?.id ?? "";

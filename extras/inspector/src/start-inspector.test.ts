@@ -42,7 +42,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
       shown += part;
       // The response to `/api/events` never ends.
       const isEndless = response.headers["content-type"] === "application/x-ndjson";
-      if (isEndless && shown.split("\n").length >= 2 + store.list().length) break;
+      if (isEndless && shown.split("\n").length >= 2 + [...store.list()].length) break;
     }
     return { status: response.statusCode, headers: response.headers, text: shown };
   }
