@@ -99,7 +99,7 @@ const definition = {
 describe("an object that is too complex to review, under a webhook with failurePolicy Ignore", () => {
   const bed = useTestBed();
 
-  it("cannot be created or changed, but an existing one can lose its finalizers and be deleted", async () => {
+  it("cannot be created or changed, and an existing one keeps its finalizers until it's repaired", async () => {
     const { plane } = bed;
     const definitions = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     expect((await plane.request(definitions, { body: definition })).status).to.equal(201);
@@ -134,16 +134,16 @@ describe("an object that is too complex to review, under a webhook with failureP
     expect(status).to.equal(403);
     expect(body.message).to.include("too complex to review: it has more than 1000 levels");
 
-    const patch = async (metadata: object) => {
+    const patch = async (metadata: object, fields = {}) => {
       const contentType = "application/merge-patch+json";
-      const change = { method: "PATCH", contentType, body: { metadata } };
+      const change = { method: "PATCH", contentType, body: { metadata, ...fields } };
       return (await plane.request(`${trees}/old`, change)).status;
     };
     expect(await patch({ annotations: { changed: "yes" } })).to.equal(403);
-    expect(await patch({ finalizers: finalizers.slice(1) })).to.equal(200);
+    expect(await patch({ finalizers: finalizers.slice(1) })).to.equal(403);
     expect((await plane.request(`${trees}/old`, { method: "DELETE" })).status).to.equal(200);
-    // A plugin can protect the object by its metadata.
     expect(deleted).to.include("old");
+    expect(await patch({}, { deep: null })).to.equal(200);
     expect(await patch({ finalizers: null })).to.equal(200);
     expect((await plane.request(`${trees}/old`)).status).to.equal(404);
   });

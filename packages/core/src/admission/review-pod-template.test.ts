@@ -57,7 +57,7 @@ describe("the review of Pod templates", () => {
   });
 
   it("denies or warns about a workload that is too complex to review", async () => {
-    const tooComplex = { reason: "too many values", onlyRemovesFinalizers: false };
+    const tooComplex = "too many values";
     for (const [podTemplates, kind] of [
       ["deny", "deny"],
       ["warn", "allow"],

@@ -59,7 +59,7 @@ describe("Reviewer.review(request) of a mirror Pod", () => {
 });
 
 describe("Reviewer.review(request, { tooComplex })", () => {
-  const tooComplex = { reason: "it has more than 1000 levels", onlyRemovesFinalizers: false };
+  const tooComplex = "it has more than 1000 levels";
   const message = "the object is too complex to review: it has more than 1000 levels";
   const allowing = (name: string) => plugin(name, { mutate() {}, validate() {} });
   const deployment = createWorkloadRequest("Deployment");
@@ -69,17 +69,6 @@ describe("Reviewer.review(request, { tooComplex })", () => {
     const { denials } = await reviewWith("validate", plugins, {}, { tooComplex });
     expect(denials).to.deep.equal([{ plugin: "b", message }]);
   });
-
-  for (const [enforcement, warnings] of [
-    ["enforce", [`a (not enforced) would deny: ${message}`]],
-    ["audit", []],
-  ] as const) {
-    it(`allows the removal of finalizers with enforcement: ${enforcement}`, async () => {
-      const options = { tooComplex: { ...tooComplex, onlyRemovesFinalizers: true } };
-      const outcome = await reviewWith("validate", [{ plugin: allowing("a"), enforcement }], {}, options);
-      expect(outcome).to.deep.include({ kind: "allow", warnings });
-    });
-  }
 
   it("allows a request that is neither selected nor a workload, even with podTemplates", async () => {
     const resource = { group: "", version: "v1", resource: "configmaps" };

@@ -18,17 +18,6 @@ import { validate } from "./validate.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 
-/**
- * Describes objects that the server does not pass to plugins, because they exceed a limit in `docs/limits.md`.
- * @internal
- */
-export interface TooComplex {
-  /** The limit, such as `it has more than 1000 levels`. */
-  readonly reason: string;
-  /** Whether the request only removes finalizers of the object. Such a request must stay possible. */
-  readonly onlyRemovesFinalizers: boolean;
-}
-
 /** The time limit of one review, and what `decodeReview` has found out about its request. @internal */
 export interface ReviewOptions {
   /**
@@ -45,7 +34,7 @@ export interface ReviewOptions {
    * The reason why the request has no objects, as `decodeReview` returns it. The request is denied if an enforced
    * plugin would review it.
    */
-  tooComplex?: TooComplex | undefined;
+  tooComplex?: string | undefined;
   /**
    * Whether the request was just decoded from HTTP, so that the caller has no other use for it. Such a request is
    * frozen in place, and starts in the current turn of the event loop. Any other is copied first, and may wait for a
@@ -193,20 +182,12 @@ function copyRequest(request: AdmissionRequest): AdmissionRequest {
 }
 
 /**
- * Denies a request whose objects are too complex to review, or only warns if it just removes finalizers. The denial is
- * attributed to the first enforced plugin, if there is one. An error would fail open with `failurePolicy: Ignore`.
+ * Denies a request whose objects are too complex to review. The denial is attributed to the first enforced plugin, if
+ * there is one. An error would fail open with `failurePolicy: Ignore`.
  */
-function handleTooComplex(plugins: readonly LoadedPlugin[], { reason, onlyRemovesFinalizers }: TooComplex): Outcome {
+function handleTooComplex(plugins: readonly LoadedPlugin[], reason: string): Outcome {
   const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
   if (plugin === undefined) return ALLOWED;
   const message = `the object is too complex to review: ${reason}`;
-  const enforcement = onlyRemovesFinalizers && plugin.enforcement === "enforce" ? "warn" : plugin.enforcement;
-  const result = {
-    plugin: { ...plugin, enforcement },
-    denials: [{ message }],
-    changes: [],
-    warnings: [],
-    annotations: new Map(),
-  };
-  return combineResults([result]);
+  return combineResults([{ plugin, denials: [{ message }], changes: [], warnings: [], annotations: new Map() }]);
 }

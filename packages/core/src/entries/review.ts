@@ -8,7 +8,6 @@ export {
   type Reviewer,
   type ReviewHandler,
   type ReviewOptions,
-  type TooComplex,
 } from "../admission/reviewer.ts";
 export { convertObject } from "../conversion/convert-object.ts";
 export { type DecodedReview, decodeReview } from "../http/decode-review.ts";

@@ -4,7 +4,8 @@ import { describe, it } from "mocha";
 import { createReview, podRequest } from "../../test/reviews.ts";
 import { BadRequestError } from "../errors.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
-import { decodeConversionReview, decodeReview, MAX_LEVELS, MAX_VALUES } from "./decode-review.ts";
+import { MAX_LEVELS, MAX_VALUES } from "../limits/complexity.ts";
+import { decodeConversionReview, decodeReview } from "./decode-review.ts";
 
 const decode = (text: string) => decodeReview([Buffer.from(text)]);
 
@@ -166,8 +167,6 @@ describe("decodeReview(body) of a complex object", () => {
   const nest = (levels: number): string => `${'{"a":'.repeat(levels)}1${"}".repeat(levels)}`;
   const nestLists = (levels: number): string => `{"a":${"[".repeat(levels)}${"]".repeat(levels)}}`;
   const values = (count: number): string => `{"a":[${"{},".repeat(count / 2)}{}]}`;
-  const metadata = '"metadata":{"name":"web","labels":{"app":"web"},"finalizers":["a/b"]}';
-  const withMetadata = (object: string): string => `{${metadata},${object.slice(1)}`;
 
   // The review and its request are the first two levels. The review itself has some values, too.
   const limits: Record<string, [allowed: string, tooComplex: string, reason: string]> = {
@@ -181,13 +180,13 @@ describe("decodeReview(body) of a complex object", () => {
       expect(reviewed.tooComplex).to.equal(undefined);
       expect(reviewed.request.object).to.have.property("a");
       const { request, tooComplex } = decode(withObjects(complex, "null", "CREATE"));
-      expect(tooComplex).to.deep.equal({ reason, onlyRemovesFinalizers: false });
+      expect(tooComplex).to.equal(reason);
       expect(request).to.deep.equal(podRequest({ object: null }));
     });
   }
 
   const getReason = (value: string, operation = "CREATE") =>
-    decode(withObjects(`{"a":${value}}`, "null", operation)).tooComplex?.reason;
+    decode(withObjects(`{"a":${value}}`, "null", operation)).tooComplex;
 
   it("doesn't count null as a level", () => {
     expect(getReason(nest(MAX_LEVELS - 3).replace("1", "null"))).to.equal(undefined);
@@ -218,73 +217,78 @@ describe("decodeReview(body) of a complex object", () => {
     expect(getReason(listOf("9007199254740993", 2 ** 18), "UPDATE")).to.equal(undefined);
   });
 
-  it("limits an update to three times as many values", () => {
-    expect(getReason(listOf("0", 3 * MAX_VALUES), "UPDATE")).to.equal("it has more than 786432 values");
+  it("has a higher limit for an update, and a still higher one if it adds no values", () => {
+    const update = (before: number, after: number) =>
+      decode(withObjects(`{"a":${listOf("0", after)}}`, `{"a":${listOf("0", before)}}`, "UPDATE")).tooComplex;
+    expect(update(1, 393_000)).to.equal(undefined);
+    expect(update(393_215, 393_216)).to.equal("it has more than 393216 values");
+    expect(update(524_000, 524_000)).to.equal(undefined);
+    expect(update(600_000, 524_288)).to.equal("it has more than 524288 values");
+  });
+
+  it("counts a numeric key as four more values, even if it's escaped", () => {
+    // Without the key, each item has three values.
+    const withKey = (key: string, count: number) => getReason(listOf(`{${key}:0}`, count));
+    for (const key of ['"34"', '"3\\u0034"', '"\\u0033\\u0034"', '"0" ']) {
+      expect(withKey(key, 37_400), key).to.equal(undefined);
+      expect(withKey(key, 37_500), key).to.equal("it has more than 262144 values");
+    }
+    for (const key of ['""', '"34a"', '"a34"', '"3.4"', '"\\u003c"', '"3\\"4"', '"\\\\u0034"']) {
+      expect(withKey(key, 80_000), key).to.equal(undefined);
+    }
+    expect(getReason(listOf('{"a":"34"}', 80_000))).to.equal(undefined);
+  });
+
+  it("counts a field of the object that is named oldObject", () => {
+    for (const padding of [values(MAX_VALUES), nest(MAX_LEVELS)]) {
+      expect(decode(withObjects(`{"oldObject":${padding}}`, "null", "CREATE")).tooComplex).to.be.a("string");
+    }
+  });
+
+  it("counts the large integers of both objects, but only those that are written out", () => {
+    const update = (number: string) => {
+      const object = `{"a":${listOf(number, 135_000)},"b":9007199254740993}`;
+      return decode(withObjects(object, object, "UPDATE"));
+    };
+    expect(update("10000000000000000").tooComplex).to.equal("it has more than 262144 large integers");
+    for (const number of ["1e+21", "1e16", "1000000000000000"]) {
+      const { tooComplex, digits } = update(number);
+      expect(tooComplex, number).to.equal(undefined);
+      expect([...digits.values()]).to.include("9007199254740993");
+    }
   });
 
   it("returns the request without its objects if they have too many large integers", () => {
     const { request, digits, tooComplex } = decode(withObjects(`{"a":${tooManyLargeIntegers}}`, "{}", "UPDATE"));
-    expect(tooComplex?.reason).to.equal("it has more than 262144 large integers");
+    expect(tooComplex).to.equal("it has more than 262144 large integers");
     expect(request).to.include({ object: null, oldObject: null });
     expect(digits.size).to.equal(0);
   });
 
-  // API servers accept this number of levels.
-  const stored = withMetadata(nest(10_000));
-
-  it("returns the metadata of a deleted object, so that plugins can protect it", () => {
-    const { request, tooComplex } = decode(withObjects("null", stored, "DELETE"));
-    expect(tooComplex).to.equal(undefined);
-    expect(request.oldObject).to.have.nested.property("metadata.labels.app", "web");
-    expect(request.oldObject).not.to.have.property("a");
-  });
-
-  it("detects an update that only removes finalizers", () => {
-    const onlyRemovesFinalizers = (object: string) =>
-      decode(withObjects(object, stored, "UPDATE")).tooComplex?.onlyRemovesFinalizers;
-    const removed = stored.replace('["a/b"]', "[]");
-    expect(onlyRemovesFinalizers(removed)).to.equal(true);
-    expect(onlyRemovesFinalizers(removed.replace('"name"', '"managedFields":[1],"name"'))).to.equal(true);
-    for (const object of [
-      stored,
-      stored.replace('"a/b"', '"c/d"'),
-      removed.replace('"app":"web"', '"app":"other"'),
-      removed.replace(":1}", ":2}"),
-    ]) {
-      expect(onlyRemovesFinalizers(object), object.slice(0, 100)).to.equal(false);
-    }
-  });
-
-  const deep = nest(MAX_LEVELS);
-  const withFinalizers = (finalizers: readonly string[] | undefined) =>
-    `{"metadata":${JSON.stringify({ finalizers })},"spec":${deep}}`;
-  for (const [what, before, after, expected] of [
-    ["removing one of two finalizers", ["a", "b"], ["b"], true],
-    ["omitting the list of finalizers", ["a"], undefined, true],
-    ["replacing two finalizers with a different one", ["a", "b"], ["c"], false],
-    ["keeping one finalizer and replacing the other two", ["a", "b", "c"], ["a", "d"], false],
-    ["an update of an object without finalizers", undefined, [], false],
-  ] as const) {
-    it(`${expected ? "counts" : "doesn't count"} ${what} as a removal of finalizers`, () => {
-      const { tooComplex } = decode(withObjects(withFinalizers(after), withFinalizers(before), "UPDATE"));
-      expect(tooComplex?.onlyRemovesFinalizers).to.equal(expected);
+  for (const [what, stored] of Object.entries({
+    levels: nest(10_000),
+    values: values(4 * MAX_VALUES),
+    "duplicate numeric keys": `{${'"0":0,'.repeat(200_000)}"a":0}`,
+  })) {
+    it(`returns the whole old object, however many ${what} it has`, () => {
+      for (const body of [withObjects("null", stored, "DELETE"), withObjects("{}", stored, "UPDATE")]) {
+        const { request, tooComplex } = decode(body);
+        expect(tooComplex).to.equal(undefined);
+        expect(Object.keys(request.oldObject ?? {})).to.include("a");
+      }
     });
   }
 
-  it("compares lists of finalizers for which a quadratic search takes minutes", () => {
-    const finalizers = Array.from({ length: 200_000 }, (_, index) => `a.io/${100_000 + index}`);
-    const body = withObjects(withFinalizers(finalizers.slice(1)), withFinalizers(finalizers), "UPDATE");
-    expect(decode(body).tooComplex?.onlyRemovesFinalizers).to.equal(true);
-  });
-
-  it("finds no removal of finalizers unless the request is an update with both objects", () => {
-    for (const body of [
-      withObjects(withFinalizers([]), withFinalizers(["a"]), "CREATE"),
-      withObjects(withFinalizers([]), "null", "UPDATE"),
-    ]) {
-      expect(decode(body).tooComplex?.onlyRemovesFinalizers).to.equal(false);
-    }
-  });
+  for (const [what, oldObject, minBytes] of [
+    ["levels beyond the limit", nest(10_000), 400 * 10_000],
+    ["members", `{${Array.from({ length: 1_000 }, (_, index) => `"k${index}":0`).join()}}`, 72 * 2 * 1_000],
+    ["duplicate numeric keys", `{${'"7":0,'.repeat(1_000)}"a":0}`, 72 * 6 * 1_000],
+  ] as const) {
+    it(`estimates the memory of ${what} in a small body`, () => {
+      const body = withObjects("null", oldObject, "DELETE");
+      expect(decode(body).memory - 3 * body.length).to.be.within(minBytes, 1.1 * minBytes);
+    });
+  }
 
   it("accepts an update of a large object that could be created, although it now has managedFields", () => {
     const names = Array.from({ length: 78_000 }, (_, index) => `l${index}`);
@@ -298,7 +302,7 @@ describe("decodeReview(body) of a complex object", () => {
     expect(decode(withObjects(object, object, "UPDATE")).tooComplex).to.equal(undefined);
   });
 
-  it("rejects more values than an API server sends", () => {
+  it("rejects a body with too many values to parse", () => {
     const maxSentValues = 3.25 * 2 ** 20;
     expect(decode(withValues(maxSentValues)).tooComplex).not.to.equal(undefined);
     expect(() => decode(withValues(maxSentValues + 1)))
@@ -330,6 +334,10 @@ describe("decodeConversionReview(body)", () => {
     const overhead = countValues('{"apiVersion":"","kind":"","spec":0}');
     const { request, findExceededLimit } = decodeWidgets(listOf("0", 1.5 * 2 ** 20 - overhead));
     expect(findExceededLimit(request.objects[0] as KubernetesObject)).to.equal(undefined);
+  });
+
+  it("also counts large integers that aren't written out", () => {
+    expect(() => decodeWidgets(listOf("1e20", 2 ** 18 + 1))).to.throw(BadRequestError, "large integers");
   });
 
   it("rejects a review with too many large integers, instead of rounding them", () => {

@@ -1,4 +1,4 @@
-import { type Container, isContainer, isPlain } from "./values.ts";
+import { type Container, isContainer, isPlain, startsWithDigit } from "./values.ts";
 
 /** Makes `T` recursively writable. The inverse of `DeepReadonly`. */
 export type DeepWritable<T> = T extends object ? WritableObject<T> : T;
@@ -34,11 +34,8 @@ export function copyShallow(object: Container): Container {
   return Object.assign(JSON.parse(`{${members.join()}}`) as Container, object);
 }
 
-const ZERO = "0".charCodeAt(0);
-const NINE = "9".charCodeAt(0);
-
 /** Checks only the first key, because JavaScript lists numeric keys before all others. */
 function hasNumericKey(object: Container): boolean {
-  for (const key in object) return key.charCodeAt(0) >= ZERO && key.charCodeAt(0) <= NINE;
+  for (const key in object) return startsWithDigit(key);
   return false;
 }

@@ -31,6 +31,13 @@ function* findIntegers(text: string): Generator<{ integer: string; index: number
   }
 }
 
+/** Counts the large integers of a valid JSON text whose digits `parseJson` would keep, so not `1e21`. */
+export function countWrittenIntegers(text: string): number {
+  let count = 0;
+  for (const { integer } of findIntegers(text)) if (isLargeInteger(Number(integer))) count++;
+  return count;
+}
+
 /**
  * Parses JSON like `JSON.parse`, and also returns the exact digits of large integers, which JavaScript rounds. This
  * takes several times as long as `JSON.parse`. The text must already be known to be valid JSON.

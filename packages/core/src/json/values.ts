@@ -17,6 +17,14 @@ export function isPlain(value: object): boolean {
   return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
+const ZERO = "0".charCodeAt(0);
+const NINE = "9".charCodeAt(0);
+
+export function startsWithDigit(key: string): boolean {
+  const code = key.charCodeAt(0);
+  return code >= ZERO && code <= NINE;
+}
+
 /**
  * Returns whether two JSON values are equal. Avoids recursion, because API servers accept a nesting depth of 10,000.
  * @internal

@@ -198,8 +198,8 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
   });
 
   describe("the review of an object that is too complex", () => {
-    const tooComplex = { reason: "it has more than 1000 levels", onlyRemovesFinalizers: false };
-    const message = `the object is too complex to review: ${tooComplex.reason}`;
+    const tooComplex = "it has more than 1000 levels";
+    const message = `the object is too complex to review: ${tooComplex}`;
     const firstPlugin = plugin("one", { mutate() {}, validate: () => expect.fail("was called") });
     const secondPlugin = plugin("two", { validate: () => expect.fail("was called") });
     const request = { object: null };
@@ -212,14 +212,6 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       const plugins = [{ plugin: firstPlugin, enforcement: "warn" } as const, secondPlugin];
       const { denials } = await reviewWith("validate", plugins, request, { tooComplex });
       expect(denials).to.deep.equal([{ plugin: "two", message }]);
-    });
-
-    it("is allowed with a warning if the request only removes finalizers", async () => {
-      const context = { tooComplex: { ...tooComplex, onlyRemovesFinalizers: true } };
-      const outcome = await reviewWith("validate", [firstPlugin, secondPlugin], request, context);
-      expect(outcome.kind).to.equal("allow");
-      expect(outcome.warnings).to.deep.equal([`one (not enforced) would deny: ${message}`]);
-      expect(outcome.unenforced).to.have.length(1);
     });
 
     it("is allowed if no enforced plugin reviews such objects", async () => {

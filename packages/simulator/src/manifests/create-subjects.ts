@@ -253,7 +253,7 @@ function createRecordedSubject(source: SourceObject, userInfo: UserInfo | undefi
   let recorded: AdmissionRequest;
   try {
     const { request, tooComplex } = decodeReview([Buffer.from(JSON.stringify(source.object))]);
-    if (tooComplex !== undefined) throw new Error(`the object is too complex: ${tooComplex.reason}`);
+    if (tooComplex !== undefined) throw new Error(`the object is too complex: ${tooComplex}`);
     recorded = request;
   } catch (error) {
     return createUnreadableSubject(source, error);

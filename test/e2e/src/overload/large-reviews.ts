@@ -1,28 +1,27 @@
 // Worst-case reviews: the maximum number of values, in different shapes.
 
 /**
- * Number of values in each object of a review: just below `MAX_VALUES` in packages/core/src/http/decode-review.ts. The
- * server counts every comma, colon and opening bracket as a value. This is the largest object that a user can create.
- * It's sent in an UPDATE, which contains it twice and still fits the higher `MAX_UPDATE_VALUES`.
+ * Number of values in each object of a review: just below the limit for an UPDATE that adds none, in
+ * packages/core/src/limits/complexity.ts. The server counts every comma, colon and opening bracket as a value.
  */
-const VALUES = 2 ** 18 - 200;
+const VALUES = 2 ** 19 - 200;
 
 /** Just below the maximum nesting depth of 1,000. */
 const DEPTH = 990;
 
-/** Just below `MAX_VALUES` for containers that count as three values each, such as `{"1023":0},`. */
+/** A number of empty containers that fits into a CREATE. */
 const CONTAINER_COUNT = 87_000;
 
 /** etcd's default size limit for an object: 1.5 MiB. */
 const MAX_STORED_BYTES = 1.5 * 2 ** 20;
 
-const joinItems = (count: number, item: (index: number) => string): string =>
+export const joinItems = (count: number, item: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => item(index)).join();
 
 const toKey = (index: number): string => index.toString(36);
 
 /** Returns the JSON text of an object with this nesting depth. */
-const nestObjects = (depth: number): string => `${'{"a":'.repeat(depth)}0${"}".repeat(depth)}`;
+export const nestObjects = (depth: number, key = "a"): string => `${`{"${key}":`.repeat(depth)}0${"}".repeat(depth)}`;
 
 /** Values that replace the containers of a pod, by shape. */
 const shapes: Record<string, () => string> = {
@@ -31,12 +30,15 @@ const shapes: Record<string, () => string> = {
   numbers: () => joinItems(2 ** 17, () => "9007199254740993"),
   "deep nesting": () => joinItems(Math.floor(VALUES / 2 / DEPTH), () => nestObjects(DEPTH)),
   "many keys": () => `{${joinItems(VALUES / 3, (index) => `"${toKey(index)}":{}`)}}`,
+  // Copying these objects with a spread would allocate 12 KB for each.
+  "numeric keys": () => joinItems(VALUES / 7, () => '{"1023":0}'),
+  "nested numeric keys": () => joinItems(VALUES / 6 / DEPTH, () => nestObjects(DEPTH, "34")),
   // Go escapes each `<` as six bytes, so both objects take 18 MiB, just below the default body limit of 20 MiB.
   "escaped text": () => `"${"\\u003c".repeat(MAX_STORED_BYTES)}"`,
 };
 
 /** Returns the body of an AdmissionReview for a Pod with these containers. In an UPDATE, both objects have them. */
-export function createReviewBody(operation: "CREATE" | "UPDATE", containers: string): Buffer {
+export function createReviewBody(operation: "CREATE" | "UPDATE" | "DELETE", containers: string): Buffer {
   const request = {
     uid: "0ab1c2d3-4e5f-6071-8293-a4b5c6d7e8f9",
     kind: { group: "", version: "v1", kind: "Pod" },
@@ -47,7 +49,7 @@ export function createReviewBody(operation: "CREATE" | "UPDATE", containers: str
     userInfo: { username: "alice" },
   };
   const object = `{"metadata":{"name":"web"},"spec":{"containers":[${containers}]}}`;
-  const objects = `"object":${object},"oldObject":${operation === "UPDATE" ? object : "null"}`;
+  const objects = `"object":${operation === "DELETE" ? "null" : object},"oldObject":${operation === "CREATE" ? "null" : object}`;
   // The objects are already JSON text, so splice them in before the request's closing brace.
   const requestJson = `${JSON.stringify(request).slice(0, -1)},${objects}}`;
   return Buffer.from(`{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview","request":${requestJson}}`);
@@ -63,15 +65,6 @@ export const largestReviews: ReadonlyMap<string, () => Buffer> = new Map([
     "a patch for each container",
     () =>
       createReviewBody("CREATE", `{"securityContext":{"runAsNonRoot":true}},${joinItems(CONTAINER_COUNT, () => "{}")}`),
-  ],
-  // Copying these objects with a spread would allocate 12 KB for each.
-  [
-    "numeric keys",
-    () =>
-      createReviewBody(
-        "CREATE",
-        joinItems(CONTAINER_COUNT, () => '{"1023":0}'),
-      ),
   ],
   // No plugin gets these reviews, because they are too complex.
   ["700,000 lists", () => createReviewBody("UPDATE", "[],".repeat(699_999) + "[]")],

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
-import { createConversionBody, createReviewBody, largestReviews } from "./large-reviews.ts";
+import { createConversionBody, createReviewBody, joinItems, largestReviews, nestObjects } from "./large-reviews.ts";
 
 const CONVERT = "/convert/widgets.shop.example.com";
 
@@ -66,6 +66,43 @@ describe("a server with the default resources", () => {
       }
     }
   });
+
+  it("rejects a body whose numeric keys would exhaust the heap", async () => {
+    for (const key of ["34", "3\\u0034"]) {
+      const body = createReviewBody(
+        "UPDATE",
+        joinItems(850, () => nestObjects(900, key)),
+      );
+      expect(await send("/validate/pods.gatewright.dev", body), key).to.equal(413);
+    }
+  });
+
+  it("survives three audit mutators for numeric keys at the limit, and above it", async () => {
+    for (const count of [97, 214]) {
+      const body = createReviewBody(
+        "UPDATE",
+        joinItems(count, () => nestObjects(900, "34")),
+      );
+      expect(await send("/mutate/audit.gatewright.dev", body)).to.equal(200);
+    }
+  });
+
+  for (const [shape, createContainers] of Object.entries({
+    "sparse numeric keys": () => joinItems(850, () => `{${joinItems(43, (key) => `"${key}":0`)},"1150":0}`),
+    "duplicate numeric keys": () => joinItems(850, () => `{${'"0":0,'.repeat(43)}"1150":0}`),
+    "different keys": (review: number) =>
+      joinItems(
+        500,
+        (object) => `{${joinItems(100, (key) => `"k${(review * 50_000 + object * 100 + key).toString(36)}":0`)}}`,
+      ),
+    "9,900 levels": () => joinItems(10, () => `${"[".repeat(9_900)}${"]".repeat(9_900)}`),
+  })) {
+    it(`reviews or sheds 100 concurrent deletions of objects with ${shape}`, async () => {
+      const bodies = Array.from({ length: 100 }, (_, index) => createReviewBody("DELETE", createContainers(index)));
+      const statuses = await Promise.all(bodies.map((body) => send("/validate/slow.gatewright.dev", body)));
+      expect(new Set([...statuses, 429])).to.deep.equal(new Set([200, 429]));
+    });
+  }
 
   it("handles 200 reviews of 40 KiB at the same time, with a plugin that waits for a second", async () => {
     const object = { metadata: { name: "a" }, data: { text: "a".repeat(40 * 1024) } };

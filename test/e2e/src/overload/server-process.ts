@@ -1,4 +1,5 @@
 /** Runs a server in its own process, and sends its port to the parent process. */
+import { setTimeout as delay } from "node:timers/promises";
 import { createServer, defineConversion, definePlugin } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 
@@ -35,10 +36,21 @@ const waits = definePlugin({
   validate: {
     on: { "v1/configmaps": ["CREATE"] },
     async handle() {
-      await new Promise((resolve) => setTimeout(resolve, 1_000));
+      await delay(1_000);
     },
   },
 });
+
+const slowDeletions = definePlugin({
+  name: "slow-deletions",
+  validate: { on: { "v1/pods": ["DELETE"] }, handle: () => delay(4_000) },
+});
+
+/** Unenforced mutators run in parallel, so their copies of the object are in memory together. */
+const auditMutators = ["a", "b", "c"].map((name) => ({
+  plugin: definePlugin({ name, mutate: { on, handle() {} } })(),
+  enforcement: "audit" as const,
+}));
 
 const widgets = defineConversion({
   resource: "shop.example.com/widgets",
@@ -55,7 +67,8 @@ const { port } = await createServer({
   tls: { development: { folder } },
   webhooks: {
     "pods.gatewright.dev": { plugins: [runAsNonRoot(), readsAll()] },
-    "slow.gatewright.dev": { plugins: [waits()] },
+    "slow.gatewright.dev": { plugins: [waits(), slowDeletions()] },
+    "audit.gatewright.dev": { plugins: auditMutators },
   },
   conversions: [widgets],
 });

@@ -1,0 +1,48 @@
+import { isLargeInteger } from "./exact-integers.ts";
+import { type Container, isContainer, startsWithDigit } from "./values.ts";
+
+export interface JsonMeasurements {
+  /** The nesting depth: 0 for a string, 1 for `{}`. */
+  readonly levels: number;
+  /** The number of objects and arrays. */
+  readonly containers: number;
+  /** One for each item of an array, and two for each member of an object. */
+  readonly values: number;
+  /** The number of integers that JavaScript may have rounded, in any notation. */
+  readonly largeIntegers: number;
+  readonly mayHaveNumericKeys: boolean;
+}
+
+/** Measures a result of `JSON.parse`. Works level by level, because API servers accept a nesting depth of 10,000. */
+export function measureJson(json: unknown): JsonMeasurements {
+  const result = { levels: 0, containers: 0, values: 0, largeIntegers: 0, mayHaveNumericKeys: false };
+  let nextLevel: Container[] = [];
+  const visit = (value: unknown): void => {
+    if (isContainer(value)) nextLevel.push(value);
+    else if (isLargeInteger(value)) result.largeIntegers++;
+  };
+  visit(json);
+  while (nextLevel.length > 0) {
+    const level = nextLevel;
+    nextLevel = [];
+    result.levels++;
+    result.containers += level.length;
+    for (const container of level) {
+      if (Array.isArray(container)) {
+        result.values += container.length;
+        for (const item of container) visit(item);
+        continue;
+      }
+      // This runs for every value of every review. Object.values would be slower, and most members are strings.
+      let members = 0;
+      for (const key in container) {
+        // JavaScript lists numeric keys before all others.
+        if (members++ === 0 && startsWithDigit(key)) result.mayHaveNumericKeys = true;
+        const member = container[key];
+        if (typeof member !== "string" && Object.prototype.hasOwnProperty.call(container, key)) visit(member);
+      }
+      result.values += 2 * members;
+    }
+  }
+  return result;
+}
