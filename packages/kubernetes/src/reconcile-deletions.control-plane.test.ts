@@ -1,10 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type ClusterConnection, definePlugin, type ObjectKey } from "@gatewright/core";
+import { type ClusterConnection, definePlugin, type KubernetesObject, type ObjectKey } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
 import { connectCluster } from "./client/connect-cluster.ts";
+
+/** Longer than a cache counts as current without its watch. */
+const CACHE_EXPIRY_MS = 2_100;
 
 describe("a reconciler whose object isn't in the cache, on a real API server", () => {
   let plane: ControlPlane;
@@ -17,6 +20,8 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
   let failedGets: number;
   /** While true, the cache of Databases receives nothing, as if it hadn't reconnected yet. */
   let isBehind: boolean;
+  /** Runs before the server sees the error of a read. */
+  let onFailedGet: (() => Promise<void>) | undefined;
   let close: (() => Promise<void>) | undefined;
 
   before(async () => {
@@ -30,6 +35,7 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
     group = `${id}.example.com`;
     calls = [];
     failedGets = 0;
+    onFailedGet = undefined;
     isBehind = false;
     await create("/api/v1/namespaces", { metadata: { name: id } });
   });
@@ -91,8 +97,10 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
     return {
       ...connection,
       get: (resource, name, options) =>
-        connection.get(resource, name, options).catch((error: unknown) => {
-          if (name === "orders") failedGets++;
+        connection.get(resource, name, options).catch(async (error: unknown) => {
+          if (name !== "orders") throw error;
+          failedGets++;
+          await onFailedGet?.();
           throw error;
         }),
       list: (resource, options) => catchUp(resource).then(() => connection.list(resource, options)),
@@ -129,16 +137,21 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
     await waitUntil(async () => (await plane.request(lease)).status === 200, { what: "the Lease" });
   }
 
+  /** Restarts the API server, and keeps the cache of Databases from reconnecting. */
+  async function disconnectDatabases(): Promise<void> {
+    isBehind = true;
+    await plane.apiServer.stop();
+    await Promise.all([plane.apiServer.start(), delay(CACHE_EXPIRY_MS)]);
+    await untilStatus(200);
+  }
+
   const READ = ["get", "list", "watch"];
 
   it("gets a parent whose child arrives first, after the API server restarts", async () => {
     await grant(READ);
     await installCrd();
     await startServer();
-    isBehind = true;
-    await plane.apiServer.stop();
-    await plane.apiServer.start();
-    await untilStatus(200);
+    await disconnectDatabases();
     await createDatabase();
     await createSecret();
     expect(await nextCall()).to.equal("orders");
@@ -187,6 +200,57 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
     expect(calls).to.deep.equal([]);
     await grant(["get"]);
     expect(await nextCall()).to.equal("orders is gone");
+  });
+
+  it("retries a 403 on a namespaced read while the cache is disconnected", async () => {
+    await grant(["list", "watch"], "Role");
+    await installCrd();
+    await startServer({ namespaces: [id] });
+    await disconnectDatabases();
+    await createDatabase();
+    await createSecret();
+    await waitUntil(() => failedGets > 1 || calls.length > 0, { what: "a retry" });
+    expect(calls).to.deep.equal([]);
+    await grant(["get"], "Role");
+    expect(await nextCall()).to.equal("orders");
+  });
+
+  it("gets a parent that reaches the cache during a read that fails with 403", async () => {
+    await grant(["list", "watch"], "Role");
+    await installCrd();
+    let isCached = false;
+    await startServer({ namespaces: [id], keep: () => (isCached = true) });
+    onFailedGet = async () => {
+      await createDatabase();
+      await waitUntil(() => isCached, { what: "the parent in the cache" });
+    };
+    await createSecret();
+    expect(await nextCall()).to.equal("orders");
+  });
+
+  it("follows an ignored parent that opts in and out while the cache is disconnected", async () => {
+    await grant(READ);
+    await installCrd();
+    await createDatabase();
+    await startServer({ keep: ({ metadata }: KubernetesObject) => metadata?.labels?.["managed"] });
+    await disconnectDatabases();
+    const setLabel = (managed: string | null) =>
+      plane.request(`${getPath()}/orders`, { method: "PATCH", body: { metadata: { labels: { managed } } } });
+    await setLabel("yes");
+    await createSecret();
+    expect(await nextCall()).to.equal("orders");
+    await setLabel(null);
+    await waitUntil(() => calls.includes("orders is gone"), { what: "the cleanup" });
+  });
+
+  it("doesn't read an ignored parent while the cache is current", async () => {
+    await grant(["list", "watch"]);
+    await installCrd();
+    await createDatabase();
+    await startServer({ keep: () => undefined });
+    await createSecret();
+    expect(await nextCall()).to.equal("orders is gone");
+    expect(failedGets).to.equal(0);
   });
 
   for (const deleted of ["CRD", "namespace with the server's Role"]) {

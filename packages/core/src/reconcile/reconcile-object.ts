@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import type { HandlerScope, ObjectName } from "../cluster/cluster.ts";
-import { getKept } from "../cluster/keep.ts";
+import { getKept, isIgnored } from "../cluster/keep.ts";
 import { GatewrightError, getClusterErrorFields } from "../errors.ts";
 import type { ReconcileResult } from "../plugin/reconcile-types.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
@@ -63,7 +63,9 @@ export async function reconcileObject(
 
   const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
   const cached = caches.map((cache) => cache.get(name, namespace)).find(Boolean);
-  const object = (cached ? getKept(cached) : await getUncached(plugin, key, caches, scope)) as object | undefined;
+  // An ignored object may have opted in since the cache lost its watch.
+  const isKept = cached !== undefined && !isIgnored(cached);
+  const object = (isKept ? getKept(cached) : await getUncached(plugin, key, caches, scope)) as object | undefined;
   term.signal.throwIfAborted();
   const handle = (watched?: WatchedCall) =>
     plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
@@ -73,7 +75,7 @@ export async function reconcileObject(
       : watchdog.isolate((onTerminated) => handle(watchdog.watch({ object: objectName }, onTerminated))));
     if (misuse !== undefined) throw misuse;
     const seconds = getRequeueSeconds(result);
-    if (cached !== undefined || object === undefined) return seconds;
+    if (isKept || object === undefined) return seconds;
     // If the object is deleted before the cache relists, no event will report that.
     return Math.min(seconds || UNCACHED_REQUEUE_SECONDS, UNCACHED_REQUEUE_SECONDS);
   } finally {
@@ -82,8 +84,8 @@ export async function reconcileObject(
 }
 
 /**
- * Reads an object from the API server, and returns undefined if it's gone or the plugin doesn't select it. A cache miss
- * doesn't prove a deletion: caches reconnect independently, so a watched child can arrive before its parent.
+ * Reads an object that the cache lacks or ignores, and returns undefined if it's gone or the plugin doesn't select it.
+ * A cache miss doesn't prove a deletion: caches reconnect independently, so a child can arrive before its parent.
  */
 async function getUncached(
   plugin: ReconcilingPlugin,
@@ -101,8 +103,13 @@ async function getUncached(
     return await cluster.get(cache.resource, name, { namespace });
   } catch (error) {
     const { status } = getClusterErrorFields(error);
-    // Deleting the CRD results in a 404. Deleting a namespace also deletes the server's Role in it, hence the 403.
-    if (status === 404 || (status === 403 && cache.selection.namespace !== undefined)) return undefined;
+    // Deleting the CRD results in a 404.
+    if (status === 404) return undefined;
+    // Deleting a namespace also deletes the server's Role in it, but leaves the watch open. The 403 alone proves
+    // nothing, because a starting API server returns it until it has loaded the Roles.
+    if (status === 403 && cache.selection.namespace !== undefined && cache.isCurrent()) {
+      return getKept(cache.get(name, namespace));
+    }
     throw error;
   }
 }
