@@ -184,12 +184,23 @@ export class Registrar {
     }
   }
 
-  /** Unregisters the webhooks if they must not outlive this server, for example on uninstall. */
-  async unregisterIfLeaving({ wasLeader }: { wasLeader: boolean }): Promise<void> {
+  /**
+   * Unregisters the webhooks if they must not outlive this server, for example on uninstall.
+   *
+   * @param isStillWatching - returns whether the configurations' caches were current at shutdown, and still are
+   */
+  async unregisterIfLeaving({
+    wasLeader,
+    isStillWatching,
+  }: {
+    wasLeader: boolean;
+    isStillWatching(): boolean;
+  }): Promise<void> {
     const { connection, settings } = this.#task;
-    // Treat a 403 like a deleted object, because an uninstall can delete the server's Role first.
+    // Treat a 403 like a deleted object, because an uninstall can delete the server's Role first. A starting API server
+    // also returns 403 until it has loaded the Roles, but unlike an uninstall, a restart ends the watches.
     const ignoreMissingRole = (error: { status?: number }): undefined => {
-      if (error.status !== 403) throw error;
+      if (error.status !== 403 || !isStillWatching()) throw error;
     };
     const deployment = await getDeployment(connection, settings).catch(ignoreMissingRole);
     if (deployment === undefined && settings.isDeploymentOptional) {

@@ -1,12 +1,16 @@
+import { mock } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
-import { untilCurrent } from "../../test/installation.ts";
+import { DEPLOYMENTS, untilCurrent } from "../../test/installation.ts";
 import { NAMESPACE, type RealInstallation, startRealInstallation } from "../../test/real-installation.ts";
 import { readRegistered, type TestRegistration, untilRegistered } from "../../test/registering.ts";
 
 const PATH = "/apis/admissionregistration.k8s.io/v1";
+/** Longer than a cache counts as current without its watch. */
+const CACHE_EXPIRY_MS = 2_100;
 
 describe("startRegistration(options, context), on a real API server, while no webhook responds", () => {
   let cluster: RealInstallation;
@@ -15,6 +19,7 @@ describe("startRegistration(options, context), on a real API server, while no we
     cluster = await startRealInstallation();
   });
   after(() => cluster?.stop());
+  afterEach(() => mock.restoreAll());
   afterEach(() => server?.registration.close());
 
   const untilBothRegistered = () =>
@@ -42,6 +47,20 @@ describe("startRegistration(options, context), on a real API server, while no we
     server = await cluster.start();
     await untilBothRegistered();
     await waitUntil(async () => !(await cluster.allowsWrites()), { what: "the webhooks to block" });
+  };
+  const revokeRole = async (kind = "role") => {
+    await kubectl("delete", kind, "gatewright", "-n", NAMESPACE);
+    const isForbidden = () =>
+      cluster
+        .connection()
+        .get("v1/namespaces", NAMESPACE)
+        .then(
+          () => false,
+          ({ status }) => status === 403,
+        );
+    await waitUntil(isForbidden, { what: "a 403" });
+    // The server can no longer release its Lease, which would delay the next test.
+    await kubectl("delete", "leases", "--all", "-n", NAMESPACE);
   };
 
   it("registers the webhooks with only the permissions of `registrationPolicyRules`, and logs no warnings", async () => {
@@ -97,6 +116,16 @@ describe("startRegistration(options, context), on a real API server, while no we
     await untilGone();
   });
 
+  for (const kind of ["role", "rolebinding"]) {
+    it(`unregisters the webhooks if an uninstall deletes the ${kind} before the Deployment`, async () => {
+      await startBlockingServer();
+      await revokeRole(kind);
+      await kubectl("delete", "deployment", "gatewright", "-n", NAMESPACE, "--cascade=foreground");
+      await server.registration.close();
+      await untilGone();
+    });
+  }
+
   for (const kind of ["clusterrolebinding", "clusterrole"]) {
     it(`unregisters the webhooks when only the ${kind} is deleted while the server is down`, async () => {
       await startBlockingServer();
@@ -119,4 +148,39 @@ describe("startRegistration(options, context), on a real API server, while no we
       if (!alive) expect(status).to.equal(404);
     });
   }
+
+  describe("if a restarted API server knows the ClusterRole, but not the Role", () => {
+    /** Makes that moment last: the Role is missing, and the caches don't reconnect. */
+    const restart = async () => {
+      mock.method(cluster.connection(), "list", () => Promise.reject(new Error("not reconnected yet")));
+      await revokeRole();
+      await cluster.plane.apiServer.stop();
+      await Promise.all([cluster.plane.apiServer.start(), delay(CACHE_EXPIRY_MS)]);
+    };
+    const expectWebhooksKept = async () => {
+      const { mutate, validate } = await readRegistered(cluster.connection());
+      expect([mutate, validate]).not.to.include(undefined);
+      await server.untilLogged("keeping the webhook configurations");
+    };
+
+    it("keeps the webhooks if the API server restarts during the shutdown", async () => {
+      await startBlockingServer();
+      await untilCurrent(server);
+      const { get } = cluster.connection();
+      let restarted: Promise<void> | undefined;
+      mock.method(cluster.connection(), "get", async (...args: Parameters<typeof get>) => {
+        if (args[0] === DEPLOYMENTS) await (restarted ??= restart());
+        return get(...args);
+      });
+      await server.registration.close();
+      await expectWebhooksKept();
+    });
+
+    it("keeps the webhooks on a later shutdown", async () => {
+      await startBlockingServer();
+      await restart();
+      await server.registration.close();
+      await expectWebhooksKept();
+    });
+  });
 });

@@ -290,14 +290,19 @@ class ReplicaRegistration implements Registration {
   async #close(): Promise<void> {
     const { connection, settings, pod, log } = this.#task;
     const wasLeader = this.#lease.isHeld();
+    const isWatching = (): boolean => this.#configurationCaches.every((cache) => cache.isCurrent());
+    const wasWatching = isWatching();
     this.#closing.abort();
     this.#unwatchCertificate();
-    const caches = [...this.#configurationCaches, ...this.#dependencyCaches, ...this.#conversions.caches];
+    const caches = [...this.#dependencyCaches, ...this.#conversions.caches];
     await Promise.all([this.#lease.close(), ...caches.map((cache) => cache.close())]);
-    await this.#registrar.unregisterIfLeaving({ wasLeader }).catch((err: unknown) => {
+    // Keep the configurations' caches open until the decision, because the API server can restart in the meantime.
+    const isStillWatching = (): boolean => wasWatching && isWatching();
+    await this.#registrar.unregisterIfLeaving({ wasLeader, isStillWatching }).catch((err: unknown) => {
       const message = "cannot tell whether the server is being uninstalled; keeping the webhook configurations";
       log.warn({ err }, message);
     });
+    await Promise.all(this.#configurationCaches.map((cache) => cache.close()));
     await waitForOtherReplica(connection, settings, pod).catch((err: unknown) => {
       log.debug({ err }, "cannot wait for another replica");
     });
