@@ -262,13 +262,15 @@ export function getRequiredLimits({ rules }: Config): string[] {
 /** Returns the first rule that matches a namespace. System namespaces and excluded ones have none. */
 export function findRule(
   { metadata }: DeepReadonly<Partial<Pick<KubernetesObject, "metadata">>>,
-  { rules, excludedNamespaces }: Config,
+  config: Config,
 ): Rule | undefined {
   const { name = "", labels } = metadata ?? {};
+  return findRulesByName(name, config).find(({ match }) => parseLabelSelector(match.labelSelector ?? "")(labels));
+}
+
+/** Returns the rules that could apply to a namespace with this name, depending on its labels. */
+export function findRulesByName(name: string, { rules, excludedNamespaces }: Config): Rule[] {
   const matchesName = (pattern: string) => matchesGlob(pattern, name);
-  if ([...SYSTEM_NAMESPACES, ...excludedNamespaces].some(matchesName)) return undefined;
-  return rules.find(
-    ({ match: { names = ["*"], labelSelector = "" } }) =>
-      names.some(matchesName) && parseLabelSelector(labelSelector)(labels),
-  );
+  if ([...SYSTEM_NAMESPACES, ...excludedNamespaces].some(matchesName)) return [];
+  return rules.filter(({ match: { names = ["*"] } }) => names.some(matchesName));
 }

@@ -1,5 +1,5 @@
 import { mock } from "node:test";
-import { createWebhooks, type KubernetesObject, type LabelSelector } from "@gatewright/core";
+import { ClusterError, createWebhooks, type KubernetesObject, type LabelSelector } from "@gatewright/core";
 import {
   admit,
   createFakeCluster,
@@ -88,6 +88,13 @@ PluginTester.run("namespace-quota", plugin, {
       name: "a write in a new namespace whose quota is not active yet",
       cluster: () => createFakeCluster({ objects: [namespace("new")] }),
       request: creates(configMap("new")),
+      message: 'the quota of namespace "new" is not active yet. Try again',
+      code: 429,
+    },
+    {
+      name: "an administrator's write in a new namespace whose quota is not active yet",
+      cluster: () => createFakeCluster({ objects: [namespace("new")] }),
+      request: creates(configMap("new"), { user: "root", groups: ["system:masters"] }),
       message: 'the quota of namespace "new" is not active yet. Try again',
       code: 429,
     },
@@ -223,6 +230,57 @@ PluginTester.run("namespace-quota", plugin, {
     },
   ],
 });
+
+for (const [status, reason] of [
+  [401, "Unauthorized"],
+  [403, "Forbidden"],
+] as const) {
+  const reject = () => Promise.reject(new ClusterError("no access", { status, reason }));
+  const uninstalled = () => ({ ...createFakeCluster(), get: reject, username: reject });
+  const administrator = { user: "root", groups: ["system:masters"] };
+
+  PluginTester.run(`namespace-quota: reading the Namespace fails with ${status}`, plugin, {
+    config: {
+      rules: [{ match: { labelSelector: "large" }, quota: {} }, { quota: { configmaps: 1 } }],
+      excludedNamespaces: ["excluded"],
+    },
+    cluster: () => ({ ...createFakeCluster(), get: reject }),
+    allows: [
+      { name: "an unprotected write", cluster: uninstalled, request: creates(configMap("old")) },
+      {
+        name: "the deletion of the quota by an administrator",
+        cluster: uninstalled,
+        request: deletes(quota, administrator),
+      },
+      {
+        name: "the deletion of the quota by the namespace controller",
+        cluster: uninstalled,
+        request: deletes(quota, { serviceAccount: "kube-system:namespace-controller" }),
+      },
+      {
+        name: "the deletion of the quota in an excluded namespace",
+        request: deletes(object("ResourceQuota", "gatewright-quota", "excluded")),
+      },
+    ],
+    denies: [
+      {
+        name: "the deletion of the quota",
+        request: deletes(quota),
+        message: "only administrators can change resourcequotas gatewright-quota",
+      },
+      {
+        name: "the deletion of kube-root-ca.crt",
+        request: deletes(configMap("old", "kube-root-ca.crt")),
+        message: "only administrators can delete configmaps kube-root-ca.crt",
+      },
+      {
+        name: "a change of labels that select another rule",
+        request: updates(namespace("old"), namespace("old", { labels: { large: "" } })),
+        message: "only administrators can change labels that select another quota",
+      },
+    ],
+  });
+}
 
 describe("namespace-quota: reconciler", () => {
   it("creates the ResourceQuota and LimitRange, reverts drift, and deletes them if no rule matches", async () => {

@@ -44,16 +44,11 @@ export default definePlugin({
     async handle(request, { config, state, cluster, deny }) {
       // The registered webhook can select more namespaces than this replica, for example during a rollout.
       if (!state.isSelected(request.namespace ?? "")) return;
-      let protectedChange: string | undefined;
-      let mustWait = false;
-      try {
-        const namespace = await cluster.get("v1/namespaces", request.namespace ?? "");
-        protectedChange = describeProtectedChange(request, namespace, config);
-        mustWait = await mustWaitForCount(request, namespace, state, cluster);
-      } catch (error) {
-        // The server loses its permissions when the plugin is removed. No quota will follow, so don't block the write.
-        if (!ACCESS_DENIED_STATUSES.includes((error as ClusterError).status)) throw error;
-      }
+      const namespace = await cluster.get("v1/namespaces", request.namespace ?? "").catch(ignoreAccessDenied);
+      const protectedChange = describeProtectedChange(request, namespace, config);
+      // Check this before `username()`, which fails during an uninstall.
+      if (protectedChange !== undefined && isAdministrator(request.userInfo, config)) return;
+      const mustWait = await mustWaitForCount(request, namespace, state, cluster).catch(ignoreAccessDenied);
       if (protectedChange === undefined && !mustWait) return;
 
       const serverUsername = await cluster.username();
@@ -66,8 +61,7 @@ export default definePlugin({
         });
         return;
       }
-      const { username = "" } = request.userInfo;
-      if (username === serverUsername || isAdministrator(request.userInfo, config)) return;
+      if (request.userInfo.username === serverUsername) return;
       deny(`only administrators can ${protectedChange}`);
     },
   },
@@ -81,6 +75,14 @@ export default definePlugin({
     handle: reconcileNamespace,
   },
 });
+
+/**
+ * Keeps writes from waiting for a quota after the plugin is removed, and the server has lost its permissions. Protected
+ * changes must still be checked, because a starting API server denies access too.
+ */
+function ignoreAccessDenied(error: unknown): undefined {
+  if (!ACCESS_DENIED_STATUSES.includes((error as ClusterError).status)) throw error;
+}
 
 function isAdministrator({ username = "", groups = [] }: DeepReadonly<UserInfo>, { administrators }: Config): boolean {
   // Don't let a user named `group:admins` match the entry for that group.

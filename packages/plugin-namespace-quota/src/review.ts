@@ -1,5 +1,5 @@
 import { type AdmissionRequest, type DeepReadonly, hasChanged, SYSTEM_CONTROLLERS } from "@gatewright/core";
-import { type Config, findRule } from "./config.ts";
+import { type Config, findRule, findRulesByName } from "./config.ts";
 import { BUILT_IN_OBJECTS, getCountedResource, MANAGED_NAME, MANAGED_RESOURCES } from "./limits.ts";
 import { getSpec, hasUncountedBuiltIn, isNewNamespace, type Namespace, type QuotaCluster } from "./reads.ts";
 import type { State } from "./reconcile.ts";
@@ -27,8 +27,9 @@ export function describeProtectedChange(
   // because users can direct the garbage collector with owner references.
   const isTrustedController =
     SYSTEM_CONTROLLERS.includes(username) && (operation !== "DELETE" || isNamespaceTerminating);
-  // Assume that a namespace has a rule if it's too new to be in the cache.
-  const hasRule = namespace === undefined || namespace.rule !== undefined;
+  // Without the Namespace, its labels are unknown, so any rule for its name could apply.
+  const rules = namespace === undefined ? findRulesByName(request.namespace ?? "", config) : [namespace.rule];
+  const hasRule = rules.some((rule) => rule !== undefined);
   if (hasRule && MANAGED_RESOURCES.includes(resource) && !isTrustedController) {
     if (name === MANAGED_NAME) return `change ${resource} ${MANAGED_NAME}`;
     // Such a quota could prevent the creation of the managed objects.
@@ -38,7 +39,7 @@ export function describeProtectedChange(
     }
   }
   const deletesBuiltIn = operation === "DELETE" && BUILT_IN_OBJECTS.get(resource) === name;
-  if (!deletesBuiltIn || isNamespaceTerminating || !isCounted(resource, namespace)) return undefined;
+  if (!deletesBuiltIn || isNamespaceTerminating || !rules.some((rule) => isCounted(resource, rule))) return undefined;
   // Without this object, the quota would have space for one more object of the user.
   return `delete ${resource} ${name}`;
 }
@@ -56,11 +57,11 @@ export async function mustWaitForCount(
   const { isTerminating, name, createdAt } = namespace;
   if (operation === "UPDATE") {
     // Block spec changes during termination, because objects with finalizers outlive the quota and could still grow.
-    return isTerminating && hasChanged(request, getSpec) && isCounted(resource, namespace);
+    return isTerminating && hasChanged(request, getSpec) && isCounted(resource, namespace.rule);
   }
   // The API server creates nothing in a terminating namespace, so this one was recreated and the cache is stale.
   if (isTerminating) return true;
-  if (!isCounted(resource, namespace)) return false;
+  if (!isCounted(resource, namespace.rule)) return false;
   // The first count waits for the built-in objects, so they can't wait for it.
   if (BUILT_IN_OBJECTS.get(resource) === object?.metadata?.name) return false;
   // Only new namespaces wait, so that the first count doesn't interrupt writes in existing ones.
@@ -78,7 +79,7 @@ function getQualifiedResource({ resource: { group, resource } }: Request): strin
   return group === "" ? resource : `${resource}.${group}`;
 }
 
-function isCounted(resource: string, namespace: Namespace | undefined): boolean {
-  const { quota = {} } = namespace?.rule ?? {};
+function isCounted(resource: string, rule: Namespace["rule"]): boolean {
+  const { quota = {} } = rule ?? {};
   return Object.keys(quota).some((limit) => getCountedResource(limit) === resource);
 }
