@@ -9,6 +9,9 @@ const FIELD_MANAGER = "gatewright-namespace-tenancy";
 export const BUILT_IN_PROTECTED_KEYS = [
   "pod-security.kubernetes.io/",
   "scheduler.alpha.kubernetes.io/",
+  // The label `admin-access` lets a namespace's claims use other tenants' devices. Kubernetes has used both prefixes.
+  "resource.kubernetes.io/",
+  "resource.k8s.io/",
   "quota.gatewright.dev/",
   "openshift.io/",
   "security.openshift.io/",

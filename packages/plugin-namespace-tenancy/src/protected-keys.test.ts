@@ -78,6 +78,8 @@ PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {
     ...[
       { [ENFORCE]: "baseline" },
       { [`${ENFORCE}-version`]: "v1.0" },
+      { "resource.kubernetes.io/admin-access": "true" },
+      { "resource.k8s.io/admin-access": "true" },
       { "openshift.io/run-level": "0" },
       { "openshift.io/cluster-monitoring": "true" },
       { "security.openshift.io/scc.podSecurityLabelSync": "false" },
