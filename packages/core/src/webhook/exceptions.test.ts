@@ -8,7 +8,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { silentLogger } from "../logger.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
-import { applyExceptions } from "./exceptions.ts";
+import { applyExceptions, findCronJob } from "./exceptions.ts";
 import { loadWebhooks } from "./load-webhooks.ts";
 import type { PluginException } from "./options.ts";
 
@@ -138,6 +138,24 @@ describe("a plugin exception", () => {
     }
   });
 
+  for (const subResource of ["eviction", "binding"]) {
+    it(`ignores the metadata that a user sends to pods/${subResource}`, async () => {
+      const create = (name: string, metadata: Record<string, unknown>) =>
+        enforcementOf([{ name: "batch-*" }], { subResource, name, object: { metadata } });
+      const ownedBy = (name: string) => ({ ownerReferences: [{ kind: "StatefulSet", name, controller: true }] });
+      for (const metadata of [{ generateName: "batch-" }, ownedBy("batch-db"), { name: "batch-1", ...ownedBy("db") }]) {
+        expect(await create("etcd-0", metadata), JSON.stringify(metadata)).to.equal("enforce");
+      }
+      expect(await create("batch-1", { generateName: "other-" })).to.equal("audit");
+    });
+  }
+
+  it("covers an update of a subresource by the Pod's workload", async () => {
+    const object = { metadata: { ownerReferences: [{ kind: "StatefulSet", name: "db", controller: true }] } };
+    const request = { operation: "UPDATE", subResource: "resize", name: "db-0", object, oldObject: object } as const;
+    expect(await enforcementOf([{ name: "db" }], request)).to.equal("audit");
+  });
+
   it("applies to the Pods of a Job that a user created from a CronJob with an exception", async () => {
     const job = (controller?: boolean) => ({
       metadata: { ownerReferences: [{ kind: "CronJob", name: "report", controller }] },
@@ -160,6 +178,17 @@ describe("a plugin exception", () => {
     expect(await kindOf(async () => job(true), "other")).to.equal("deny");
     expect(await kindOf(async () => ({ metadata: {} }))).to.equal("deny");
     expect(await kindOf(() => Promise.reject(new Error("forbidden")))).to.equal("deny");
+  });
+
+  it("ignores the CronJob of a Job that an Eviction names as its owner", async () => {
+    const ownedBy = (kind: string, name: string) => ({
+      metadata: { ownerReferences: [{ kind, name, controller: true }] },
+    });
+    const cluster = { get: async () => ownedBy("CronJob", "report") } as unknown as ClusterConnection;
+    const exceptions = [{ namespace: "default", name: "report", reason, until: inDays(60) }];
+    const plugins = await loadPlugins([{ plugin: nonroot, exceptions }]);
+    const request = podRequest({ subResource: "eviction", object: ownedBy("Job", "now") });
+    expect(await findCronJob(plugins, request, cluster)).to.equal(undefined);
   });
 
   it("does not apply to cluster-scoped objects and Namespaces", async () => {

@@ -50,6 +50,7 @@ export async function findCronJob(
   request: AdmissionRequest,
   connection: ClusterConnection | undefined,
 ): Promise<string | undefined> {
+  if (createsSubresource(request)) return undefined;
   const { namespace = "" } = request;
   const workload = listWorkloads(request).find(({ kind }) => kind === "Job");
   if (connection === undefined || workload === undefined) return undefined;
@@ -115,6 +116,7 @@ function covers(exception: LoadedException, request: AdmissionRequest, cronJob: 
 /** Returns the names that an exception can match: the object's own, and its workload's, such as a Deployment's. */
 function getNames(request: AdmissionRequest): string[] {
   const { name, operation, object, oldObject } = request;
+  if (createsSubresource(request)) return [name ?? ""];
   const metadata = (object ?? oldObject)?.metadata;
   // Match on `generateName` in both phases, because the full name isn't known yet in the mutating phase.
   const generateName = operation === "CREATE" ? metadata?.generateName : undefined;
@@ -122,6 +124,11 @@ function getNames(request: AdmissionRequest): string[] {
   const names = [generateName || name || metadata?.name || "", ...workloads.map((workload) => workload.name)];
   // Also match the full name of a StatefulSet's Pod, which the controller sets along with `generateName`.
   return workloads.some(({ kind }) => kind === "StatefulSet") ? [...names, metadata?.name ?? ""] : names;
+}
+
+/** Returns whether the object is one like an Eviction, whose metadata comes from the sender and not from the Pod. */
+function createsSubresource({ operation, subResource = "" }: AdmissionRequest): boolean {
+  return operation === "CREATE" && subResource !== "";
 }
 
 /** Returns the workloads of the new and the stored object, because orphaning a Pod removes its owner. */
