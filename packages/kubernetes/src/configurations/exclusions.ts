@@ -121,12 +121,19 @@ export function toNamespaceSelector(
   installation: InstallationRef,
 ): LabelSelector {
   const values = getExcludedNamespaces(disableDefaultExclusions, installation);
-  // If rules match Namespaces, a match condition excludes these namespaces instead. With `generateName`, a Namespace
-  // has no name yet when mutating webhooks are selected. So users could choose the label and bypass the webhooks.
-  if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES))) return configured ?? {};
+  if (values.length === 0 || rules.some(needsNamespaceCondition)) return configured ?? {};
   // The API server sets this label on each Namespace (pkg/apis/core/v1/defaults.go).
   const notExcluded = { key: NAME_LABEL, operator: "NotIn", values } as const;
   return { ...configured, matchExpressions: [...(configured?.matchExpressions ?? []), notExcluded] };
+}
+
+/**
+ * Returns whether a match condition must exclude namespaces, because users could bypass a selector by forging the name
+ * label. The API server matches a selector against the object's own labels for any resource named `namespaces`, even a
+ * custom one. A core Namespace can have a forged label in the mutating phase, if it uses `generateName`.
+ */
+function needsNamespaceCondition(rule: Rule): boolean {
+  return matchesResource(rule, NAMESPACES) || listsResource(rule, NAMESPACES.resource);
 }
 
 function getExcludedNamespaces(
@@ -155,7 +162,7 @@ export function toMatchConditions(endpoint: WebhookEndpoint, installation: Insta
 function excludeNamespaces(endpoint: WebhookEndpoint, installation: InstallationRef): MatchCondition[] {
   const { rules, disableDefaultExclusions = [], mustReceive } = endpoint;
   const namespaces = getExcludedNamespaces(disableDefaultExclusions, installation);
-  if (namespaces.length === 0 || !rules.some((rule) => matchesResource(rule, NAMESPACES))) return [];
+  if (namespaces.length === 0 || !rules.some(needsNamespaceCondition)) return [];
   const requiredResources = mustReceive?.resources ?? [];
   // CEL expressions for the requests that a plugin must receive even in an excluded namespace.
   const exceptions = requiredResources.includes("namespaces") ? [celResourceIn([NAMESPACES])] : [];

@@ -139,6 +139,26 @@ describe("webhookConfigurations(endpoints, options)", () => {
     ]);
   });
 
+  it("uses that match condition for a custom resource named namespaces, unless only a wildcard matches it", () => {
+    for (const [singleRule, usesCondition] of [
+      [rule("bus.example.com", "namespaces"), true],
+      [rule("bus.example.com", "namespaces/*"), true],
+      [rule("*", "namespaces", "Namespaced"), true],
+      [rule("bus.example.com", "*"), false],
+      [rule("*", "*", "Namespaced"), false],
+    ] as const) {
+      const rules = [pods, singleRule];
+      const found = {
+        hasCondition: getConditionNames(rules)?.includes("gatewright-not-system-namespaces"),
+        hasSelector: getWebhook({ rules })?.namespaceSelector?.matchExpressions !== undefined,
+      };
+      expect(found, JSON.stringify(singleRule)).to.deep.equal({
+        hasCondition: usesCondition,
+        hasSelector: !usesCondition,
+      });
+    }
+  });
+
   it("omits the exclusions in disableDefaultExclusions", () => {
     const disableDefaultExclusions = ["kube-system", "nodes", "leases", "reviews"] as const;
     expect(getConditionNames([everything], { disableDefaultExclusions })).to.deep.equal([
