@@ -448,6 +448,8 @@ describe("image-signatures with cosign and a registry", () => {
       await kubectl("delete pods -n shop --all");
       expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
       expect(await create("other", toPod(image))).to.include("did not respond");
+      registry.intercept = (_, response) => response.end("<html>Down for maintenance</html>");
+      expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
       registry.intercept = () => true;
       expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
     });

@@ -1,4 +1,5 @@
 import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
@@ -11,7 +12,8 @@ import { createCa, issuePair } from "../../../packages/core/test/company-pki.ts"
 import { readServerNames } from "../../../packages/core/test/server-names.ts";
 import { temporaryFolders } from "../../../packages/core/test/test-authority.ts";
 import { startConnectProxy } from "../../../packages/kubernetes/test/connect-proxy.ts";
-import { createDispatcher } from "./registry.ts";
+import { listen } from "../test/registry.ts";
+import { createDispatcher, RegistryError, Repository } from "./registry.ts";
 
 describe("createDispatcher()", () => {
   const createFolder = temporaryFolders();
@@ -54,5 +56,29 @@ describe("createDispatcher()", () => {
       }
     });
     expect(names).to.deep.equal([]);
+  });
+});
+
+describe("Repository.resolve() without a digest header", () => {
+  async function resolve(body: string): Promise<string> {
+    const registry = await listen((_, response) => response.end(body));
+    const connection = { signal: new AbortController().signal, dispatcher: createDispatcher() };
+    try {
+      return await new Repository(`http://${registry.host}`, "web", [], connection).resolve("v1");
+    } finally {
+      await connection.dispatcher.destroy();
+      await registry.close();
+    }
+  }
+
+  it("computes the digest of a manifest", async () => {
+    const manifest = '{ "layers": [], "schemaVersion" : 2 }';
+    expect(await resolve(manifest)).to.equal(`sha256:${createHash("sha256").update(manifest).digest("hex")}`);
+  });
+
+  it("reports any other response as a registry failure", async () => {
+    for (const body of ["<html>Down for maintenance</html>", '{"status":"maintenance"}', ""]) {
+      expect(await resolve(body).catch((error: unknown) => error), body).to.be.instanceOf(RegistryError);
+    }
   });
 });

@@ -98,6 +98,10 @@ export class Repository {
     // The registry sent no usable digest, so compute it from the manifest.
     const manifest = response && (await this.get(`manifests/${tag}`));
     if (manifest === undefined) throw new RegistryError(`${this.#base.host} has no such image`);
+    // A maintenance page can have status 200. Search the bytes, because parsing a response can take 200 MiB.
+    if (!manifest.includes('"schemaVersion"')) {
+      throw new RegistryError(`${this.#base.host} sent a response that is not a manifest`);
+    }
     return `sha256:${createHash("sha256").update(manifest).digest("hex")}`;
   }
 
