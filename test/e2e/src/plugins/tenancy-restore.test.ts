@@ -36,8 +36,8 @@ async function readRestoreBlock(language: string): Promise<string> {
   return pattern.exec(await readFile(file, "utf8"))?.[1] ?? "";
 }
 
-/** Runs the page's command that creates a Namespace from a Velero archive. Returns its error, or "". */
-async function claimNamespace(namespace: BackedUpObject, target: string): Promise<string> {
+/** Runs the page's command that creates a Namespace from a Velero archive. Returns the Namespace's name. */
+async function claimNamespace(namespace: BackedUpObject, target?: string): Promise<string> {
   const { plane, folder: cwd } = await getSharedCluster();
   const { name } = namespace.metadata;
   const directory = join(cwd, "resources/namespaces/cluster");
@@ -49,13 +49,11 @@ async function claimNamespace(namespace: BackedUpObject, target: string): Promis
     KUBECONFIG: plane.kubeconfig,
     PATH: `${dirname(kubectl)}${delimiter}${process.env["PATH"]}`,
   };
-  let command = (await readRestoreBlock("sh")).replace("team-a", name);
-  if (target !== name) command = command.replace('{"metadata":{', `{"metadata":{"name":"${target}",`);
+  let command = (await readRestoreBlock("sh")).replaceAll("team-a", name);
+  if (target !== undefined) command = command.replace(/^name=.*/, `name=${target}`);
   const script = `tar -czf nightly-data.tar.gz resources\n${command}`;
-  return promisify(execFile)("bash", ["-ec", script], { cwd, env }).then(
-    () => "",
-    (error: unknown) => String(error),
-  );
+  const { stdout } = await promisify(execFile)("bash", ["-ec", script], { cwd, env });
+  return /^namespace\/(\S+) created/.exec(stdout)?.[1] ?? expect.fail(stdout);
 }
 
 describe("namespace-tenancy and namespace-quota together", () => {
@@ -193,7 +191,7 @@ describe("namespace-tenancy and namespace-quota together", () => {
     it(`let Velero restore a namespace ${how}, with its tenants and its quota`, async () => {
       const path = `${NAMESPACES}/${target}`;
       await deleteNamespace(target);
-      if (isCreatedFirst) expect(await claimNamespace(backup.namespace, target)).to.equal("");
+      if (isCreatedFirst) expect(await claimNamespace(backup.namespace, target)).to.equal(target);
       expect(await restore(backup, target)).to.deep.equal([]);
       await until("a stored approval", async () => {
         const query = `labelSelector=tenancy.gatewright.dev/approves=${target}`;
@@ -214,23 +212,23 @@ describe("namespace-tenancy and namespace-quota together", () => {
   }
 
   it("keep restored Secrets from a tenant who has taken the namespace's name, with the documented procedure", async () => {
-    const readSecret = async (user: string) => (await send(user, `${NAMESPACES}/saved/secrets/password`)).status;
+    const readSecret = async (user: string, name: string) =>
+      (await send(user, `${NAMESPACES}/${name}/secrets/password`)).status;
     await deleteNamespace("saved");
     await tenancy.createNamespace("mallory", { name: "saved" });
-    expect(await claimNamespace(backup.namespace, "saved")).to.include("AlreadyExists");
-    // This is what happens to an administrator who skips the command, or ignores its error.
-    await restore(backup, "saved");
-    expect(await readSecret("mallory")).to.equal(200);
-
-    await deleteNamespace("saved");
     // An owner reference from the old cluster would get the restored namespace garbage-collected.
     const ownerReferences = [{ apiVersion: "v1", kind: "Namespace", name: "missing", uid: "0" }];
     const metadata = { ...backup.namespace.metadata, ownerReferences };
-    expect(await claimNamespace({ ...backup.namespace, metadata }, "saved")).to.equal("");
-    expect((await send("mallory", NAMESPACES, { body: { metadata: { name: "saved" } } })).status).to.equal(409);
-    expect(await restore(backup, "saved")).to.deep.equal([]);
-    await until("amy's access", async () => (await readSecret("amy")) === 200);
-    expect(await readSecret("mallory")).to.equal(403);
-    expect((await send("amy", `${NAMESPACES}/saved`)).body.metadata).not.to.have.property("ownerReferences");
+    const target = await claimNamespace({ ...backup.namespace, metadata });
+    expect(target).to.match(/^saved-[0-9a-f]{16}$/);
+    expect(await restore(backup, target)).to.deep.equal([]);
+    await until("amy's access", async () => (await readSecret("amy", target)) === 200);
+    expect(await readSecret("mallory", target)).to.equal(403);
+    expect(await readSecret("mallory", "saved")).to.equal(404);
+    expect((await send("amy", `${NAMESPACES}/${target}`)).body.metadata).not.to.have.property("ownerReferences");
+
+    // This is what happens to an administrator who restores into the old name.
+    await restore(backup, "saved");
+    expect(await readSecret("mallory", "saved")).to.equal(200);
   });
 });
