@@ -127,8 +127,8 @@ function getNames(request: AdmissionRequest): string[] {
 }
 
 /** Returns whether the object is one like an Eviction, whose metadata comes from the sender and not from the Pod. */
-function createsSubresource({ operation, subResource = "" }: AdmissionRequest): boolean {
-  return operation === "CREATE" && subResource !== "";
+function createsSubresource({ operation, subResource }: AdmissionRequest): boolean {
+  return operation === "CREATE" && Boolean(subResource);
 }
 
 /** Returns the workloads of the new and the stored object, because orphaning a Pod removes its owner. */
