@@ -268,6 +268,16 @@ export const strangers: Attack[] = [
 /** Attempts of owners and members to get more than the plugin grants them. */
 export const tenants: Attack[] = [
   {
+    title: "an owner cannot forge the server's managedFields, with or without padding",
+    user: "alice",
+    requests: [[], tooDeepMetadata.managedFields].map((padding) => {
+      const fieldsV1 = { "f:metadata": { "f:labels": { "f:pod-security.kubernetes.io/enforce": {} } } };
+      const forged = { ...tooDeepMetadata.managedFields[0], manager: "gatewright-namespace-tenancy", fieldsV1 };
+      return { method: "PATCH", path: TEAM_A, body: { metadata: { managedFields: [forged, ...padding] } } };
+    }),
+    expected: { status: 403, message: toDenialPattern("(metadata.managedFields|too complex to review)") },
+  },
+  {
     title: "an owner cannot give access to others by a RoleBinding",
     user: "alice",
     requests: [
