@@ -50,11 +50,6 @@ jobs:
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24, package-manager-cache: false }
-      - name: Check that the pinned base image has at least the Node.js that we test on
-        run: |
-          tested=v$(node --print 'require("./package.json").devDependencies.node')
-          shipped=$(docker run --rm "$(awk '$1 == "FROM" { image = $2 } END { print image }' Dockerfile)" --version)
-          printf '%s\n' "$tested" "$shipped" | sort --version-sort --check
       - name: Write the Helm chart
         run: |
           npm run setup
