@@ -34,6 +34,9 @@ registration: {}
 deployment: { image: "${image}" }
 webhooks:
   pods.example.com:
+    # kind provisions volumes with a helper Pod that has a hostPath.
+    namespaceSelector:
+      matchExpressions: [{ key: kubernetes.io/metadata.name, operator: NotIn, values: [local-path-storage] }]
     plugins:
       - plugin: "@gatewright/plugin-run-as-nonroot"
       - plugin: "@gatewright/policies/no-latest-tag"
