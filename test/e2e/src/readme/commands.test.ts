@@ -157,7 +157,7 @@ describe("the commands of README.md", () => {
     writeFileSync(file, generated);
   });
 
-  it("main.ts starts a server that denies a new Deployment without the label, and the label's removal", async () => {
+  it("main.ts starts a server that requires a Deployment's team label, and defaults its tier", async () => {
     const [, main = ""] = /```ts\n(\/\/ main\.ts\n.*?)```/s.exec(readme) ?? [];
     const mainOnFreePort = main.replace("serve({ ", "serve({ port: 0, shutdown: { gracePeriodSeconds: 0 }, ");
     writeFileSync(join(project, "main.ts"), mainOnFreePort);
@@ -188,6 +188,19 @@ describe("the commands of README.md", () => {
     await until(async () => (await kubectl(create)).includes(denial), "the denial of main.ts");
     expect(await kubectl("create -f samples/with-team.yaml")).to.include("created");
     expect(await kubectl("label deployment --all team-")).to.include(denial);
+
+    const clientConfig = { ...webhook.clientConfig, url: `${url}/mutate/labels.example.com` };
+    const mutating = {
+      ...configuration,
+      kind: "MutatingWebhookConfiguration",
+      webhooks: [{ ...webhook, clientConfig }],
+    };
+    await sh(`echo '${JSON.stringify(mutating)}' | kubectl create -f -`);
+    const getTier = (labels: string) =>
+      kubectl(`create deployment tiered --image=nginx --dry-run=client -o json | kubectl label --local -f - ${labels} -o json |
+        kubectl create -f - --dry-run=server -o jsonpath={.metadata.labels.tier}`);
+    await until(async () => (await getTier("team=a")) === "standard", "the mutation of main.ts");
+    expect(await getTier("team=a tier=gold")).to.equal("gold");
   });
 
   it("gatewright review finds the denied sample", () => {
