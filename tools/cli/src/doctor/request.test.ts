@@ -102,7 +102,7 @@ describe("matchesRequest(interceptor, request, objects)", () => {
     expect(when("!has(object.metadata.annotations)")).to.equal("maybe");
     expect(when("object.spec.hostNetwork == true")).to.equal("maybe");
     const mayCreate = 'authorizer.group("").resource("pods").check("create").allowed()';
-    expect(when(mayCreate)).to.equal("yes");
+    expect(when(mayCreate, { ...podIn("a"), groups: ["system:masters"] })).to.equal("yes");
     expect(when(mayCreate, { ...podIn("a"), groups: ["tenants"] })).to.equal("maybe");
     expect(when(`false && ${mayCreate}`, { ...podIn("a"), groups: ["tenants"] })).to.equal("no");
     expect(when("oldObject == null")).to.equal("yes");

@@ -40,7 +40,7 @@ const ALWAYS_UNKNOWN: readonly UnknownData[] = ["kind", "rbac"];
 
 /**
  * Creates an example request for a resource, such as `v1/pods` or `apps/v1/deployments/scale`. The default is a CREATE
- * request from an administrator, in the namespace `default` if the resource is built-in and namespaced.
+ * request from an ordinary user, in the namespace `default` if the resource is built-in and namespaced.
  *
  * @example
  * createExampleRequest("v1/pods/eviction", { namespace: "shop" })
@@ -64,7 +64,8 @@ export function createExampleRequest(resource: string, fields: Partial<Request> 
     labels: operation === "CONNECT" ? undefined : (fields.labels ?? {}),
     object: fields.object,
     username: fields.username ?? "kubernetes-admin",
-    groups: fields.groups ?? ["system:masters", "system:authenticated"],
+    // Leave out system:masters, whose break-glass exemptions would hide what happens to everybody else.
+    groups: fields.groups ?? ["system:authenticated"],
   };
 }
 

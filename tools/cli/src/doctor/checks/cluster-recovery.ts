@@ -34,7 +34,7 @@ function* findSelfLockouts(
     const backend = findBackend(webhook, context.objects);
     if (backend === undefined) continue;
     const { namespace, workloads } = backend;
-    const requests = [...getPodRequests(namespace, workloads), ...getServerUpkeepRequests(namespace)];
+    const requests = [...getPodRequests(namespace, workloads), ...getServerUpkeepRequests(namespace, workloads)];
     for (const rejection of findRejections([webhook], requests.filter(isRelevant), context)) {
       yield createOutageProblem(rejection, consequence);
     }

@@ -1,4 +1,5 @@
 import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
+import { getUser } from "../outage/scenarios.ts";
 import { createExampleRequest, formatRequest, matchesRequest, type Request } from "../request.ts";
 import { isValidating, type Webhook } from "../webhooks.ts";
 import { listNamedResources } from "./find-rule.ts";
@@ -76,6 +77,7 @@ const update = { operation: "UPDATE" } as const;
 const nodeHeartbeat = createExampleRequest("coordination.k8s.io/v1/leases", {
   ...update,
   namespace: "kube-node-lease",
+  ...getUser("kubelet"),
 });
 
 /** Requests that are frequent even in an idle cluster, such as renewals of Leases. */

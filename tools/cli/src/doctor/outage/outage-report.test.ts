@@ -168,4 +168,24 @@ describe("outage table", () => {
       blockedBy: [{ by: "ResourceQuota/webhook-system/cpu", requests: ["CREATE pods in webhook-system"] }],
     });
   });
+
+  it("doesn't assume that users, operators or webhook servers have break-glass access", () => {
+    const breakGlass = condition('!("system:masters" in request.userInfo.groups)');
+    for (const [id, blocking, verdict] of [
+      ["rollouts", rule(["deployments"], ["CREATE"], "apps"), "no"],
+      ["namespace-deletion", rule(["widgets"], ["UPDATE"], "example.com"), "unless"],
+      ["serving-pods:webhook-system", rule(["secrets"], ["UPDATE"]), "no"],
+    ] as const) {
+      expect(getVerdicts({ rules: [blocking], namespaceSelector: {}, ...breakGlass })[id], id).to.equal(verdict);
+    }
+  });
+
+  it("lets a webhook server update its Secret if its service account is exempt", () => {
+    const objects = server();
+    objects.deployment.spec.template.spec["serviceAccountName"] = "hook";
+    const exempt = condition('request.userInfo.username != "system:serviceaccount:webhook-system:hook"');
+    const secrets = webhook({ rules: [rule(["secrets"], ["UPDATE"])], namespaceSelector: {}, ...exempt });
+    const rows = simulateOutage([...Object.values(objects), validating(secrets)]);
+    expect(rows.find(({ id }) => id.startsWith("serving-pods:"))?.works).to.equal("yes");
+  });
 });

@@ -1,5 +1,6 @@
 import { isCustomGroup, toResourceKey } from "@gatewright/core/k8s";
 import type { LabelMap } from "@gatewright/simulator";
+import { asString, getPath } from "@gatewright/simulator/unstructured";
 import { findBackend, type Inventory, type Workload } from "../inventory.ts";
 import { createExampleRequest, type Request } from "../request.ts";
 import type { Webhook } from "../webhooks.ts";
@@ -74,8 +75,9 @@ function getRecordedRequests(
 }
 
 /** Returns the full name and the groups of a user in `recordedWrites`, such as `kubelet`. */
-function getUser(name: string): Pick<Request, "username" | "groups"> {
-  if (name === "kubernetes-admin" || name === "system:apiserver") {
+export function getUser(name: string): Pick<Request, "username" | "groups"> {
+  if (name === "kubernetes-admin") return { username: name, groups: ["system:authenticated"] };
+  if (name === "system:apiserver") {
     return { username: name, groups: ["system:masters", "system:authenticated"] };
   }
   if (name === "kubelet") {
@@ -106,10 +108,15 @@ export function getPodRequests(namespace: string, workloads: readonly Pick<Workl
 }
 
 /** Returns the requests with which the webhook servers in a namespace update their own Leases and certificates. */
-export function getServerUpkeepRequests(namespace: string): Request[] {
-  return ["coordination.k8s.io/v1/leases", "v1/secrets"].map((resource) =>
-    createExampleRequest(resource, { operation: "UPDATE", namespace }),
-  );
+export function getServerUpkeepRequests(namespace: string, workloads: readonly Workload[]): Request[] {
+  const pods = workloads.length === 0 ? [{ podSpec: {} }] : workloads;
+  return pods.flatMap(({ podSpec }) => {
+    const account = asString(getPath(podSpec, "serviceAccountName")) || "default";
+    const user = getUser(`system:serviceaccount:${namespace}:${account}`);
+    return ["coordination.k8s.io/v1/leases", "v1/secrets"].map((resource) =>
+      createExampleRequest(resource, { operation: "UPDATE", namespace, ...user }),
+    );
+  });
 }
 
 /** Returns the requests without which a cluster cannot recover from an outage of all webhook servers. */
@@ -268,7 +275,7 @@ function createServingScenario(namespace: string, webhooks: readonly Webhook[], 
     title: `webhook servers in ${namespace} start and get endpoints`,
     // Without the servers' workloads, the labels of their Pods are unknown.
     ...(workloads.length === 0 && { varying: "objects" }),
-    requests: [...getPodRequests(namespace, workloads), ...getServerUpkeepRequests(namespace)],
+    requests: [...getPodRequests(namespace, workloads), ...getServerUpkeepRequests(namespace, workloads)],
     workloads,
   };
 }
