@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
-import { createSnapshot, notIn, validating, webhook } from "../../test/doctor/cluster.ts";
+import { issueCertificates } from "../../test/doctor/certificates.ts";
+import { createSnapshot, notIn, server, validating, webhook } from "../../test/doctor/cluster.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 import type { Snapshot } from "./inventory.ts";
@@ -70,5 +71,22 @@ export default definePlugin({ name: "reader", reads: { ${read} }, validate });`,
   it("says that it can't see the plugins without a configuration file", async () => {
     expect(inspect({ complete: true })).to.match(/warn or audit mode.*Roles.*--config/);
     expect(await doctor(TENANCY)).not.to.include("--config");
+  });
+
+  it("names the servers whose certificates it hasn't seen", async () => {
+    const unseen = /served certificates.*caBundle.*: webhook-system\/webhook:443\./;
+    expect(inspect({ complete: true })).to.match(unseen);
+    const inspectWithSecret = (pem: string) => {
+      const metadata = { name: "tls", namespace: "webhook-system" };
+      const secret = { apiVersion: "v1", kind: "Secret", metadata, stringData: { "tls.crt": pem } };
+      return inspect(createSnapshot([...Object.values(server()), secret, validating(webhook())]));
+    };
+    expect(inspectWithSecret("placeholder")).to.match(unseen);
+    expect(inspectWithSecret((await issueCertificates()).leaf)).not.to.include("served certificates");
+  });
+
+  it("says that files don't show the cluster's other webhooks", () => {
+    expect(inspect({ complete: false })).to.include("The cluster's other webhooks");
+    expect(inspect({ complete: true })).not.to.include("The cluster's other webhooks");
   });
 });

@@ -1,5 +1,7 @@
 /** Describes the limits of a run of `gatewright doctor`, so that "nothing found" isn't mistaken for "no problem". */
 import { NAME_LABEL } from "@gatewright/core/k8s";
+import { readCertificates } from "@gatewright/core/tls";
+import { getServerAddress } from "./certificates.ts";
 import type { CheckContext } from "./check.ts";
 
 /** These always exist, and only administrators are expected to have access to them. */
@@ -8,6 +10,9 @@ const SYSTEM_NAMESPACES = ["kube-system", "kube-node-lease", "kube-public"];
 const OTHER_SOFTWARE =
   "Requests that network plugins, CSI drivers and operators send themselves, such as Calico's requests for its " +
   "token. An outage can block them even if their pods start, so exclude their namespaces.";
+
+const OTHER_WEBHOOKS =
+  "The cluster's other webhooks. Two servers can block each other's pods, so also run this command on the cluster.";
 
 const UNKNOWN_PLUGINS =
   "What the webhook servers do and need, such as plugins in warn or audit mode, or Roles in other namespaces. " +
@@ -20,6 +25,11 @@ const UNKNOWN_PLUGINS =
  */
 export function listNotChecked(context: CheckContext, skip: readonly string[]): string[] {
   const subjects = [OTHER_SOFTWARE, describePlugins(context)];
+  if (!context.snapshot.complete) subjects.push(OTHER_WEBHOOKS);
+  const servers = listServersWithUnknownCertificate(context);
+  if (servers.length > 0) {
+    subjects.push(`Whether the served certificates are valid and match the caBundle, for: ${servers.join(", ")}.`);
+  }
   const excluded = listExcludedNamespaces(context);
   if (excluded.length > 0) {
     subjects.push(
@@ -38,6 +48,12 @@ function describePlugins({ snapshot: { server } }: CheckContext): string {
   return (
     `Whether the server's Roles exist in ${namespaces.join(", ")}. A namespace's administrators can delete them, ` +
     "which breaks the plugins that read there."
+  );
+}
+
+function listServersWithUnknownCertificate({ webhooks, servedChains }: CheckContext): string[] {
+  return [...new Set(webhooks.map(getServerAddress))].filter(
+    (address) => address !== "" && readCertificates(servedChains.get(address) ?? "").certificates.length === 0,
   );
 }
 
