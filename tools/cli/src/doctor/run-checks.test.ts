@@ -128,6 +128,17 @@ describe("inspectWebhooks(snapshot)", () => {
     }
   });
 
+  it("advises excluding the namespaces that must recover before failing closed", () => {
+    const [finding] = runChecks([validating(webhook({ failurePolicy: "Ignore" }))]);
+    expect(finding?.fix).to.match(/first exclude kube-system.*network plugin.*all webhook servers.*Fail.*the cluster/);
+  });
+
+  it("advises exempting controllers only in a separate webhook", () => {
+    for (const { id, fix } of allChecks.filter((check) => /^GWD10[129]/.test(check.id))) {
+      expect(fix, id).to.match(/add a separate webhook.*Exempt .* only in the new webhook/);
+    }
+  });
+
   it("names the correction of a typo, but doesn't suggest a name that it doesn't know", () => {
     const getFix = (invalid: Fields) => runChecks([withRules(invalid)]).find(({ id }) => /^GWD12[1239]/.test(id))?.fix;
     expect(getFix(rule(["secrets", "job"], ["DELETE"]))).to.include('the API group "batch" and the resource "jobs"');

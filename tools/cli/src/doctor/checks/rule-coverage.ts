@@ -85,12 +85,17 @@ export const coverageChecks: readonly Check[] = [
       "response in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these " +
       "requests instead.",
     source: GOOD_PRACTICES,
-    fix: "If no request may go unchecked, set failurePolicy to Fail, and keep the existing exclusions. Before you apply the change, run gatewright doctor on it to see what an outage would block.",
+    fix: "If no request may go unchecked, first exclude kube-system and the namespaces of the network plugin and all webhook servers, and keep the existing exclusions. Then set failurePolicy to Fail, and run gatewright doctor on the cluster.",
     *find(context) {
       for (const interceptor of context.interceptors.filter(isValidating)) {
         if (interceptor.failurePolicy !== "Ignore" || isNotEnforced(interceptor)) continue;
-        const failure = isWebhook(interceptor) ? "it does not respond" : "its expressions fail";
-        yield createProblem(interceptor, "/failurePolicy", `denies nothing while ${failure}`);
+        if (isWebhook(interceptor)) {
+          yield createProblem(interceptor, "/failurePolicy", "denies nothing while it does not respond");
+        } else {
+          // A policy has no server that can be down, so it needs no new exclusions.
+          const fix = "If no request may go unchecked, set failurePolicy to Fail, and keep the existing exclusions.";
+          yield createProblem(interceptor, "/failurePolicy", "denies nothing while its expressions fail", { fix });
+        }
       }
     },
   },

@@ -41,7 +41,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "updates to namespaces/status bypass the webhook",
     why: "Updates to namespaces/status can also change a namespace's labels, annotations and ownerReferences.",
     source: "k8s.io/kubernetes/pkg/registry/core/namespace/strategy.go (namespaceStatusStrategy)",
-    fix: "If the webhook protects the metadata of namespaces, add a rule for UPDATE of namespaces/status, and keep the existing rules. Exempt the namespace controller from the new rule, or an outage will block namespace deletion.",
+    fix: "If the webhook protects the metadata of namespaces, add a separate webhook for UPDATE of namespaces/status, and keep the existing one unchanged. Exempt the namespace controller only in the new webhook, so that an outage doesn't block namespace deletion.",
     bypasses: [
       {
         guarded: createExampleRequest("v1/namespaces", update),
@@ -55,7 +55,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "updates to namespaces/finalize bypass the webhook",
     why: "Updates to namespaces/finalize can also change a namespace's labels, annotations and ownerReferences.",
     source: "k8s.io/kubernetes/pkg/registry/core/namespace/strategy.go (namespaceFinalizeStrategy)",
-    fix: "If the webhook protects the metadata of namespaces, add a rule for UPDATE of namespaces/finalize, and keep the existing rules. Exempt the namespace controller from the new rule, or an outage will block namespace deletion.",
+    fix: "If the webhook protects the metadata of namespaces, add a separate webhook for UPDATE of namespaces/finalize, and keep the existing one unchanged. Exempt the namespace controller only in the new webhook, so that an outage doesn't block namespace deletion.",
     bypasses: [
       {
         guarded: createExampleRequest("v1/namespaces", update),
@@ -138,7 +138,7 @@ export const subresourceChecks: readonly Check[] = [
     title: "status updates bypass the webhook",
     why: "A status update can also change labels and annotations. Updates to services/status can redirect traffic (CVE-2020-8554). Updates to nodes/status can change labels that the scheduler uses.",
     source: "k8s.io/kubernetes/pkg/registry/core/{service,node,pod}/strategy.go",
-    fix: "If the webhook protects metadata or status from users who can update the status, add a rule for UPDATE of that subresource, and keep the existing rules. Exempt kubelets and controllers from the new rule, or an outage will block their status updates.",
+    fix: "If the webhook protects metadata or status from users who can update the status, add a separate webhook for UPDATE of that subresource, and keep the existing one unchanged. Exempt kubelets and controllers only in the new webhook, so that an outage doesn't block their status updates.",
     bypasses: ["services", "nodes", "pods"].map((resource) => ({
       guarded: createExampleRequest(`v1/${resource}`, update),
       bypass: createExampleRequest(`v1/${resource}/status`, update),
