@@ -28,12 +28,13 @@ const NOTHING_TO_CHECK =
 
 export function doctorCommand(terminal: Terminal): Command {
   const command = new Command("doctor")
-    .summary("check webhook configurations in files or in a cluster")
+    .summary("check webhook configurations in files or in a cluster (experimental)")
     .description(
       "Checks webhook configurations and ValidatingAdmissionPolicies from any vendor for bypasses, outage risks, " +
         "and problems with certificates, timeouts and Services. Also shows what still works if all webhook servers " +
         "are down. Reads files, folders or standard input (-), the webhooks of a configuration file, or the " +
-        "cluster. docs/doctor/checks.md explains each finding.",
+        "cluster. docs/doctor/checks.md explains each finding. This command is experimental: its output can change " +
+        "in any release.",
     )
     .argument("[files...]", "YAML or JSON manifests, folders, or - for standard input")
     .option("-c, --config <file>", "check the webhooks of a Gatewright configuration file");
