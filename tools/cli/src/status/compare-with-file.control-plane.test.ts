@@ -17,11 +17,12 @@ describe("obsolete objects, with a real API server", () => {
   const createFolder = useConfigFolders();
   let plane: ControlPlane;
   let cwd: string;
+  let allowProbes: () => Promise<void>;
   before(async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
     cwd = await createFolder({});
     await kubectl(`create namespace ${DEPLOYMENT.namespace}`);
-    await denyProbes(plane);
+    allowProbes = await denyProbes(plane);
   });
 
   async function kubectl(command: string, input?: string) {
@@ -61,5 +62,15 @@ describe("obsolete objects, with a real API server", () => {
       .to.contain("validatingwebhookconfiguration/gatewright")
       .and.contain("networkpolicy/gatewright");
     expect((await run(register)).code).to.equal(0);
+  });
+
+  it("doesn't advise deleting the enforcing configuration while a new name is pending", async () => {
+    await allowProbes();
+    await install({ deployment: DEPLOYMENT, registration: { name: "pending" }, webhooks });
+    // No server is running, so the new name gets only the reachability webhook.
+    expect((await run("register --no-wait --ca-file test-ca.crt")).text).to.contain("nothing is enforced yet");
+    const { text } = await run("status");
+    expect(text).to.match(/^removed +error .*still registered/m);
+    expect(text).not.to.contain("kubectl delete");
   });
 });

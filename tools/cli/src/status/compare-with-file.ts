@@ -1,4 +1,5 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
+import { PENDING_ANNOTATION } from "@gatewright/kubernetes/registration";
 import type { ServerNames } from "../arguments/server-names.ts";
 import { toLabelSelector } from "../manifests/objects/metadata.ts";
 import { listConfigurations } from "./read-installation.ts";
@@ -16,7 +17,7 @@ interface ConfiguredInstallation {
 
 /**
  * Returns an error row for objects that were removed from the configuration file but are still active, because
- * `kubectl apply` deletes nothing. Each row includes the command that deletes them.
+ * `kubectl apply` deletes nothing. Each row includes the command that deletes them, if that is safe.
  */
 export async function compareWithFile(
   connection: ClusterConnection,
@@ -38,11 +39,14 @@ async function describeObsoleteObjects(
   const registered = await listConfigurations(connection, `${namespace}/${name}`);
   const currentName = file?.registration?.name ?? name;
   const obsolete = registered.filter(({ metadata }) => metadata?.name !== currentName);
+  const current = registered.filter(({ metadata }) => metadata?.name === currentName);
   // Don't suggest deleting the old configurations until the new name is registered: they're the only protection.
-  if (obsolete.length > 0 && obsolete.length < registered.length) {
-    problems.push(
-      `webhook configurations that are not in ${config} are still registered: run ${toDeleteCommand(obsolete)}`,
-    );
+  if (obsolete.length > 0 && current.length > 0) {
+    const isPending = current.some(({ metadata }) => metadata.annotations?.[PENDING_ANNOTATION] !== undefined);
+    const advice = isPending
+      ? `keep them while the registration of "${currentName}" is pending, and run gatewright register`
+      : `run ${toDeleteCommand(obsolete)}`;
+    problems.push(`webhook configurations that are not in ${config} are still registered: ${advice}`);
   }
   if (file?.deployment?.networkPolicy?.enabled === false) {
     const { items } = await connection.list("networking.k8s.io/v1/networkpolicies", {
