@@ -8,7 +8,7 @@ const EXCEPTION_WARNING_DAYS = 14;
 const SECONDS_PER_DAY = 86_400;
 
 /** Matches `metric{labels} value` in the Prometheus text format. */
-const SAMPLE = /^(\w+)(?:\{(.*)\})? (\S+)$/gm;
+const SAMPLE = /^(\w+)(?:\{(.*)\})? (\S+)$/s;
 /** Matches `name="value"` in the labels of a sample. */
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)"/g;
 
@@ -36,10 +36,14 @@ export function checkMetrics(scrapes: readonly string[], log: string): StatusRow
 }
 
 function parseMetrics(text: string): Sample[] {
-  return [...text.matchAll(SAMPLE)].map(([, metric = "", labelList = "", value]) => {
-    const labels = [...labelList.matchAll(LABEL)].map(([, name, labelValue]) => [name, labelValue]);
-    return { metric, labels: Object.fromEntries(labels), value: Number(value) };
-  });
+  // Only a line feed ends a sample. A label can contain other line separators, such as U+2028.
+  const matches = text.split("\n").map((line) => SAMPLE.exec(line));
+  return matches
+    .filter((match) => match !== null)
+    .map(([, metric = "", labelList = "", value]) => {
+      const labels = [...labelList.matchAll(LABEL)].map(([, name, labelValue]) => [name, labelValue]);
+      return { metric, labels: Object.fromEntries(labels), value: Number(value) };
+    });
 }
 
 /**

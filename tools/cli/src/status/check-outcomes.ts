@@ -1,6 +1,6 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import { getContainerStatus, LOG_SECONDS } from "./pod-client.ts";
-import { listOutcomes } from "./server-log.ts";
+import { listOutcomes, listPluginsWithStrayErrors } from "./server-log.ts";
 import type { StatusRow } from "./status-row.ts";
 
 /** Returns a row for each plugin that has denials or errors in the combined log of the Pods. */
@@ -9,27 +9,38 @@ export function checkOutcomes(log: string, pods: readonly V1Pod[]): StatusRow[] 
   const counts = countByPlugin(log);
   const note = describeLogGap(pods);
   if (counts.size === 0) return [{ subject, status: "ok", details: `no denials and no errors${note}` }];
-  return [...counts].map(([plugin, { denials, errors }]) => ({
-    subject,
-    status: errors > 0 ? "error" : "ok",
-    details: `${plugin}: ${denials} denials, ${errors} errors${note}`,
-  }));
+  return [...counts].map(([plugin, count]) => {
+    // The server throttles the log of late calls and uncaught errors, so there may have been more.
+    const ignored = count.ignoredErrors > 0 ? `, at least ${count.ignoredErrors} ignored errors` : "";
+    const details = `${plugin}: ${count.denials} denials, ${count.errors} errors${ignored}${note}`;
+    return { subject, status: getStatus(count), details };
+  });
 }
 
-type Counts = Record<"denials" | "errors", number>;
+type Counts = Record<"denials" | "errors" | "ignoredErrors", number>;
+
+function getStatus({ errors, ignoredErrors }: Counts): StatusRow["status"] {
+  if (errors > 0) return "error";
+  return ignoredErrors > 0 ? "warning" : "ok";
+}
 
 /** Counts requests, so several denials of one request by the same plugin count once. */
 function countByPlugin(log: string): Map<string, Counts> {
   const counts = new Map<string, Counts>();
-  for (const outcome of listOutcomes(log)) {
-    for (const kind of ["denials", "errors"] as const) {
-      for (const plugin of new Set(outcome[kind]?.map((entry) => entry.plugin))) {
-        const count = counts.get(plugin) ?? { denials: 0, errors: 0 };
-        count[kind]++;
-        counts.set(plugin, count);
-      }
+  const add = (kind: keyof Counts, entries: readonly { readonly plugin: string }[] = []) => {
+    for (const plugin of new Set(entries.map((entry) => entry.plugin))) {
+      const count = counts.get(plugin) ?? { denials: 0, errors: 0, ignoredErrors: 0 };
+      count[kind]++;
+      counts.set(plugin, count);
     }
+  };
+  for (const { denials, errors, unenforced } of listOutcomes(log)) {
+    const ignoredErrors = unenforced?.filter(({ kind }) => kind === "error");
+    add("denials", denials);
+    add("errors", errors);
+    add("ignoredErrors", ignoredErrors);
   }
+  for (const plugin of listPluginsWithStrayErrors(log)) add("ignoredErrors", [{ plugin }]);
   return counts;
 }
 

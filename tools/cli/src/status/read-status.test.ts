@@ -150,4 +150,19 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     const reject = { get: () => Promise.reject(new Error("Unexpected server response: 500")) };
     expect(await getLines("metrics", { started: true }, reject, new Date())).to.deep.equal([]);
   });
+
+  it("reads registration errors and restart reasons that contain a Unicode line separator", async () => {
+    const msg = "a}\u2028b";
+    const line = JSON.stringify({ level: 50, time: minutesAgo(1), part: "registration", state: "failed", msg });
+    expect(await getLines("registration", {}, { readLog: async () => line })).to.deep.equal([
+      `registration: error: ${msg}`,
+    ]);
+    const [pod] = await getLines("pod", { ready: true, restartCount: 1, lastState: terminated("Error", 1, line) });
+    expect(pod).to.include(msg);
+  });
+
+  it("doesn't mistake part of a metric's label for a sample", async () => {
+    const get = async () => 'teams{team="\u2028gatewright_cluster_cache_stale 1\u2028"} 1\n';
+    expect(await getLines("caches", { ready: true }, { get })).to.deep.equal(["caches: ok: all are up to date"]);
+  });
 });

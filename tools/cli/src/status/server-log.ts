@@ -3,17 +3,20 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { getContainerStatus } from "./pod-client.ts";
 
 // These patterns select lines by their fields, so that only a few lines of a long log have to be parsed. The lines come
-// from packages/kubernetes/src/registration and packages/core/src/layers/metrics-and-log.ts.
-const REGISTRATION_LINES = /^\{.*"part":"registration".*"state":"(?:failed|waiting|registered|recovered)".*\}$/gm;
-const CONVERSION_LINES = /^\{.*"part":"registration".*"crd":.*"reason":.*\}$/gm;
-const OUTCOME_LINES = /^\{.*"phase":"(?:mutate|validate)".*"(?:denials|errors)":\[.*\}$/gm;
+// from packages/kubernetes/src/registration and packages/core/src/layers/metrics-and-log.ts. The `s` flag lets a
+// dot match U+2028 and U+2029, which JSON doesn't escape.
+const REGISTRATION_LINE = /^\{.*"part":"registration".*"state":"(?:failed|waiting|registered|recovered)".*\}$/s;
+const CONVERSION_LINE = /^\{.*"part":"registration".*"crd":.*"reason":.*\}$/s;
+const OUTCOME_LINE = /^\{.*"phase":"(?:mutate|validate)".*(?:"(?:denials|errors)":\[|"kind":"error").*\}$/s;
+/** Selects by message, because an uncaught error can keep its own code, such as `GW_CLUSTER`. */
+const STRAY_ERROR_LINE = /^\{.*"msg":"the plugin (?:made a call after|did not catch an error).*\}$/s;
 
 const PINO_INFO_LEVEL = 30;
 
 /** Matches either end of a JSON line, because a termination message can truncate its first and last line. */
 const JSON_FRAGMENT = /^\{"|\}$/;
 /** Matches a complete line with pino's level `error` (50) or `fatal` (60). */
-const JSON_ERROR = /^\{.*"level":[56]0.*"\}$/;
+const JSON_ERROR = /^\{.*"level":[56]0.*"\}$/s;
 /** Matches an indented line, a ruler of dashes, or a native frame such as `1: 0xb7a940 node::Abort()`. */
 const STACK_TRACE_LINE = /^(?:\s|-|\d+: 0x)/;
 
@@ -40,6 +43,7 @@ interface ConversionProblem {
 interface LoggedOutcome {
   readonly denials?: readonly { readonly plugin: string }[];
   readonly errors?: readonly { readonly plugin: string }[];
+  readonly unenforced?: readonly { readonly plugin: string; readonly kind: string }[];
 }
 
 export const isFailure = ({ state }: RegistrationState): boolean => state === "failed";
@@ -49,7 +53,7 @@ export const isWaiting = ({ level }: ConversionProblem): boolean => level === PI
 
 /** Returns the latest registration state that a Pod has logged since its container last started. */
 export function findRegistrationState(pod: V1Pod, log: string): RegistrationState | undefined {
-  const line = log.match(REGISTRATION_LINES)?.at(-1);
+  const line = selectLines(log, REGISTRATION_LINE).at(-1);
   if (line === undefined) return undefined;
   const state = JSON.parse(line) as RegistrationState;
   const startedAt = Number(getContainerStatus(pod).state?.running?.startedAt ?? 0);
@@ -58,14 +62,24 @@ export function findRegistrationState(pod: V1Pod, log: string): RegistrationStat
 
 /** Returns the logged problems with conversion webhooks, oldest first. */
 export function listConversionProblems(log: string): ConversionProblem[] {
-  return (log.match(CONVERSION_LINES) ?? [])
+  return selectLines(log, CONVERSION_LINE)
     .map((line) => JSON.parse(line) as ConversionProblem)
     .toSorted((a, b) => a.time.localeCompare(b.time));
 }
 
-/** Returns the reviews that ended in a denial or an error. */
+/** Returns the reviews with a denial or an error, including an error that wasn't enforced. */
 export function listOutcomes(log: string): LoggedOutcome[] {
-  return (log.match(OUTCOME_LINES) ?? []).map((line) => JSON.parse(line) as LoggedOutcome);
+  return selectLines(log, OUTCOME_LINE).map((line) => JSON.parse(line) as LoggedOutcome);
+}
+
+/** Returns the plugin's name for each uncaught error, and for each call after the end of a review. */
+export function listPluginsWithStrayErrors(log: string): string[] {
+  return selectLines(log, STRAY_ERROR_LINE).flatMap((line) => (JSON.parse(line) as { plugin?: string }).plugin ?? []);
+}
+
+/** Splits the log instead of using the `m` flag, which also ends a line at U+2028 and U+2029. */
+function selectLines(log: string, pattern: RegExp): string[] {
+  return log.split(/\r?\n/).filter((line) => pattern.test(line));
 }
 
 /** Returns the last error in a container's termination message, without its stack trace. */
