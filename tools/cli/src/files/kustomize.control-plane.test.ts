@@ -131,6 +131,40 @@ describe("gatewright review, for a folder with a kustomization", () => {
     expect(await listChanges()).to.deep.equal(["DELETE Service default/web", "DELETE Deployment default/web"]);
   });
 
+  it("notes objects that moved to another kustomization, but not a renamed folder or a new parent", async () => {
+    await write({
+      "shop/all/kustomization.yaml": "resources: [../db, a.yaml]",
+      "shop/all/a.yaml": "{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }",
+      "shop/db/kustomization.yaml": "resources: [../../k8s/base]",
+    });
+    git(folder.path(), "add", "shop");
+    git(folder.path(), "commit", "--quiet", "--message", "shop");
+    const shop = join(folder.path(), "shop");
+    const getOutput = async (path = "shop") => {
+      const terminal = createTestTerminal({ cwd: folder.path(), env: { PATH } });
+      expect(await runGatewright(["review", path, "--old", "git:main"], terminal)).to.equal(0);
+      return terminal.out();
+    };
+    const note = /^note .*moved to another kustomization.* --exclude shop\/db /m;
+
+    await write({ "shop/kustomization.yaml": "resources: [all]" });
+    expect(await getOutput()).not.to.include("moved");
+    await rm(join(shop, "kustomization.yaml"));
+    await rename(join(shop, "all"), join(shop, "renamed"));
+    expect(await getOutput()).not.to.include("moved");
+    await rename(join(shop, "renamed"), join(shop, "all"));
+
+    await write({ "shop/all/kustomization.yaml": "resources: [a.yaml]" });
+    for (const path of ["shop", shop]) expect(await getOutput(path)).to.match(note);
+    const { results } = await review("shop", "--old", "git:main", "--exclude", "shop/db");
+    expect(results).to.deep.equal([["DELETE Service default/web"], ["DELETE Deployment default/web"]]);
+    await rename(join(shop, "db"), join(shop, "unused"));
+    expect(await getOutput()).to.include("--exclude shop/unused ");
+    await rename(join(shop, "unused"), join(shop, "db"));
+    await rm(join(shop, "all"), { recursive: true });
+    expect(await getOutput()).to.match(note);
+  });
+
   it("notes that the old version can't be built if its base is a submodule", async () => {
     await write({
       "vendor/kustomization.yaml": "resources: [web.yaml]",

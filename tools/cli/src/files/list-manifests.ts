@@ -20,6 +20,8 @@ interface Listing {
   readonly files: readonly string[];
   /** Kustomizations that are not the base of another one. */
   readonly kustomizations: readonly string[];
+  /** The folders of kustomizations that another one uses. */
+  readonly bases: readonly string[];
   readonly notes: readonly Note[];
 }
 
@@ -48,7 +50,7 @@ export async function listManifests(
   const stats = await stat(root).catch((error) =>
     fail(`cannot be read: ${describeFileError(error)}`, error.code === "ENOENT" ? NoManifestsError : CommandError),
   );
-  if (!stats.isDirectory()) return { files: [root], kustomizations: [], notes: [] };
+  if (!stats.isDirectory()) return { files: [root], kustomizations: [], bases: [], notes: [] };
   const allFiles = (await listFiles(root))
     .filter((file) => isManifest(basename(file)))
     .filter((file) => !isExcluded(relative(cwd, file).replaceAll(sep, "/")))
@@ -81,6 +83,7 @@ export async function listManifests(
       // Skip bases and components, which are built as part of the kustomizations that use them.
       .filter(({ folder, isComponent }) => folder === root || !(referencedPaths.has(folder) || isComponent))
       .map(({ file }) => file),
+    bases: kustomizationFolders.filter((folder) => referencedPaths.has(folder)),
     notes: [
       ...summarize([...hiddenFolders], "is a hidden folder"),
       ...summarize(outermostCharts, "is a Helm chart: review the output of helm template"),

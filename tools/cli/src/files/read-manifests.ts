@@ -24,6 +24,8 @@ export interface Manifest extends SourceObject {
 export interface Manifests {
   /** All documents. Some are not Kubernetes objects, such as the values of a chart. */
   readonly objects: readonly Manifest[];
+  /** The folders of kustomizations that another one uses. */
+  readonly bases: readonly string[];
   /** Files and folders that were skipped, and the reasons. */
   readonly notes: readonly string[];
   readonly errors: readonly FileError[];
@@ -58,6 +60,7 @@ class ManifestReader {
   readonly #excludePatterns: readonly RegExp[];
   readonly #parseCache: Map<string, readonly SourceObject[]>;
   readonly #objects: Manifest[] = [];
+  readonly #bases: string[] = [];
   readonly #notes: string[] = [];
   readonly #errors: FileError[] = [];
 
@@ -72,7 +75,7 @@ class ManifestReader {
       if (path === "-") await this.#readStdin();
       else await this.#readPath(path);
     }
-    return { objects: this.#objects, notes: this.#notes, errors: this.#errors };
+    return { objects: this.#objects, bases: this.#bases, notes: this.#notes, errors: this.#errors };
   }
 
   async #readStdin(): Promise<void> {
@@ -85,7 +88,8 @@ class ManifestReader {
   async #readPath(path: string): Promise<void> {
     const { cwd } = this.#terminal;
     const toDisplayPath: ToDisplayPath = (file) => (isAbsolute(path) ? file : relative(cwd, file));
-    const { files, kustomizations, notes } = await listManifests(cwd, path, (name) => this.#isExcluded(name));
+    const { files, kustomizations, bases, notes } = await listManifests(cwd, path, (name) => this.#isExcluded(name));
+    this.#bases.push(...bases.map(toDisplayPath));
     this.#notes.push(...notes.map((note) => `${toDisplayPath(note.path)} ${note.reason}`));
     for (const file of files) {
       const place = { file: toDisplayPath(file), line: 1, column: 1 };

@@ -9,13 +9,19 @@ import { asString, getPath } from "@gatewright/simulator/unstructured";
 import { NoManifestsError } from "../files/list-manifests.ts";
 import type { Manifest, Manifests, ReadOptions } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine, shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkOutMergeBase } from "./git-checkout.ts";
 import { readObjects } from "./read-objects.ts";
 
 /** The objects in a path, or the error for a path without manifests. */
 type ReadResult = Manifests | CommandError;
+
+/** The folders of the kustomizations that build an object in the old and in the new version. */
+interface Move {
+  readonly from: string;
+  readonly to: string;
+}
 
 const isError = (value: unknown): value is CommandError => value instanceof CommandError;
 
@@ -70,6 +76,7 @@ export async function readChanges(
     changed,
     unchanged,
     deleted,
+    moves,
     old: oldVersions,
   } = findChanges(currentObjects, oldObjects, namespace, isSamePath);
   // Don't infer deletions from such a folder, because it can also contain manifests that are outside `paths`.
@@ -78,6 +85,8 @@ export async function readChanges(
   const unreadableNotes = oldManifests
     .flatMap(({ errors }) => errors)
     .map(({ place, message }) => `cannot read the old ${place.file}, so its objects may count as new: ${message}`);
+  const oldBases = oldManifests.flatMap(({ bases }) => bases);
+  const moveNotes = isManifestFolder ? [] : describeMoves(cwd, moves, currentObjects, oldBases);
   const note =
     isAllNew && unreadableNotes.length === 0
       ? "--old has none of these files, so all objects are new"
@@ -85,9 +94,33 @@ export async function readChanges(
   return {
     objects: changed,
     changes,
-    notes: [...unreadableNotes, ...currentManifests.flatMap(({ notes }) => notes), note],
+    bases: currentManifests.flatMap(({ bases }) => bases),
+    notes: [...moveNotes, ...unreadableNotes, ...currentManifests.flatMap(({ notes }) => notes), note],
     errors: currentManifests.flatMap(({ errors }) => errors),
   };
+}
+
+/**
+ * Returns notes about objects that left a kustomization. A base that was removed from `resources` is built on its own,
+ * so its objects don't count as deleted, although a cluster may lose them.
+ */
+function describeMoves(
+  cwd: string,
+  moves: readonly Move[],
+  objects: readonly Manifest[],
+  oldBases: readonly string[],
+): string[] {
+  const toRelative = (path: string) => relative(cwd, resolve(cwd, path)) || ".";
+  const built = new Set(objects.flatMap(({ kustomization }) => kustomization ?? []).map(toRelative));
+  const formerBases = new Set(oldBases.map(toRelative));
+  const folders = moves
+    // Otherwise, the kustomization was only renamed, or has a new parent.
+    .filter(({ from, to }) => built.has(toRelative(from)) || formerBases.has(toRelative(to)))
+    .map(({ to }) => toRelative(to));
+  return [...new Set(folders)].map(
+    (folder) =>
+      `objects moved to another kustomization, ${folder}; if you don't apply it, use --exclude ${shellQuote(folder)} to review their deletion`,
+  );
 }
 
 /** Reads each path in the old version. For an old file or pipe, or for standard input, reads `source` as a whole. */
@@ -169,7 +202,7 @@ function findChanges(
   old: readonly Manifest[],
   namespace: string,
   isSamePath: (path: string, oldPath: string) => boolean,
-): Changes & { readonly changed: readonly SourceObject[] } {
+): Changes & { readonly changed: readonly SourceObject[]; readonly moves: readonly Move[] } {
   const getName = ({ object }: SourceObject) => asString(getPath(object, "metadata", "name"));
   const getId = (source: SourceObject): string => {
     const { object } = source;
@@ -182,7 +215,7 @@ function findChanges(
     return JSON.stringify([group, getPath(object, "kind"), objectNamespace, name]);
   };
   const unpairedOld = Map.groupBy(old, getId);
-  const oldVersions = new Map<SourceObject, SourceObject>();
+  const oldVersions = new Map<SourceObject, Manifest>();
   const pairUp = (object: SourceObject, accepts: (candidate: Manifest) => boolean) => {
     if (oldVersions.has(object)) return;
     const candidates = unpairedOld.get(getId(object)) ?? [];
@@ -200,10 +233,15 @@ function findChanges(
     }
   }
   for (const object of objects) pairUp(object, () => true);
+  const moves = objects.flatMap((object) => {
+    const from = oldVersions.get(object)?.kustomization;
+    const to = object.kustomization;
+    return from === undefined || to === undefined || isSamePath(to, from) ? [] : { from, to };
+  });
   const { changed = [], unchanged = [] } = Object.groupBy(objects, (source) =>
     isDeepStrictEqual(source.object, oldVersions.get(source)?.object) ? "unchanged" : "changed",
   );
   for (const source of unchanged) oldVersions.delete(source);
   const deleted = [...unpairedOld.values()].flat().filter((object) => getName(object) !== undefined);
-  return { changed, unchanged, deleted, old: oldVersions };
+  return { changed, unchanged, deleted, moves, old: oldVersions };
 }
