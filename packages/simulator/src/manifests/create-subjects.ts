@@ -1,15 +1,15 @@
-import type { AdmissionRequest, KubernetesObject, UserInfo } from "@gatewright/core";
+import type { AdmissionRequest, Conversion, KubernetesObject, UserInfo } from "@gatewright/core";
 import { createRequest, isRecord } from "@gatewright/core/k8s";
-import { decodeReview } from "@gatewright/core/review";
+import { convertObject, decodeReview } from "@gatewright/core/review";
 import type { GivenCluster } from "../cluster/given-cluster.ts";
 import type { Interceptor } from "../match/interceptors.ts";
-import { splitResourceKey } from "../objects/api-names.ts";
+import { splitResourceKey, toApiVersion } from "../objects/api-names.ts";
 import { type ClusterObjects, indexClusterObjects } from "../objects/cluster-objects.ts";
 import type { SourceObject } from "../objects/source-object.ts";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import type { ListObjects } from "../review/admission-plugins.ts";
 import { applyClusterDefaults } from "../review/defaults.ts";
-import { applySchemaDefaults, getVersionSchema } from "../review/schema-defaults.ts";
+import { applySchemaDefaults, findCrdVersion, getVersionSchema } from "../review/schema-defaults.ts";
 import { toPointer } from "./field-paths.ts";
 import { findManifestIssue } from "./find-manifest-issue.ts";
 import type { Place } from "./manifest-error.ts";
@@ -42,6 +42,8 @@ export interface SubjectOptions {
    * @default every object is new, unless it is in `given`
    */
   readonly changes?: Changes | undefined;
+  /** For an old object in another version than its manifest. @default none */
+  readonly conversions?: readonly Conversion[] | undefined;
   /** @default an administrator, or the user of a recorded AdmissionReview */
   readonly userInfo?: UserInfo | undefined;
   readonly namespace: string;
@@ -156,11 +158,19 @@ function addGivenObject(source: SourceObject, context: SubjectContext): void {
 function createAppliedSubject(source: SourceObject, context: SubjectContext): Subject {
   const { object: manifest, resource } = resolveObject(source, context);
   const applied = withoutSystemFields(manifest);
-  const stored = context.cluster.find(resource, applied);
+  const locate = (pointer: string) => getPlace(source, pointer);
+  const stored = findStored(applied, resource, context);
   const oldManifest = context.changes?.old.get(source);
-  const oldObject = stored ?? (oldManifest === undefined ? null : resolveWithDefaults(oldManifest, context).object);
+  let oldObject = stored ?? (oldManifest === undefined ? null : resolveWithDefaults(oldManifest, context).object);
+  let conversionError: ReviewMessage | undefined;
+  try {
+    oldObject &&= convertOldObject(oldObject, resource, context);
+  } catch (error) {
+    const message = `cannot convert the old object to ${applied.apiVersion}: ${(error as Error).message}`;
+    conversionError = { ...createRejection(message, locate("/apiVersion")), kind: "unknown" };
+  }
   // Merge before defaulting, so that stored values take precedence over defaults.
-  const merged = stored === undefined ? applied : applyToStored(stored, applied, oldManifest?.object);
+  const merged = stored && oldObject ? applyToStored(oldObject, applied, oldManifest?.object) : applied;
   const request = createRequest({
     operation: oldObject === null ? "CREATE" : "UPDATE",
     resource: splitResourceKey(resource),
@@ -168,10 +178,35 @@ function createAppliedSubject(source: SourceObject, context: SubjectContext): Su
     oldObject,
     userInfo: context.userInfo ?? ADMINISTRATOR,
   });
-  const locate = (pointer: string) => getPlace(source, pointer);
   const issue = findManifestIssue(merged);
-  const validationError = issue && createRejection(issue.message, locate(toPointer(issue.field)));
+  const validationError = issue ? createRejection(issue.message, locate(toPointer(issue.field))) : conversionError;
   return { request, resource, validationError, invalidField: issue?.field, listObjects: context.listObjects, locate };
+}
+
+/** Finds an object in `--objects`, in its own version or in one from which it can be converted. */
+function findStored(object: KubernetesObject, resource: string, context: SubjectContext): KubernetesObject | undefined {
+  const { group, resource: plural } = splitResourceKey(resource);
+  const conversion = context.conversions?.find((candidate) => candidate.resource === `${group}/${plural}`);
+  const versions = conversion === undefined ? [] : [conversion.hub, ...Object.keys(conversion.versions)];
+  const resources = [resource, ...versions.map((version) => `${group}/${version}/${plural}`)];
+  return resources.flatMap((candidate) => context.cluster.find(candidate, object) ?? [])[0];
+}
+
+/**
+ * Returns an existing object in the version of `resource`. Without a conversion, its fields aren't converted.
+ *
+ * @throws Error if the conversion fails
+ */
+function convertOldObject(object: KubernetesObject, resource: string, context: SubjectContext): KubernetesObject {
+  const { group, version, resource: plural } = splitResourceKey(resource);
+  const apiVersion = toApiVersion(group, version);
+  if (object.apiVersion === apiVersion) return object;
+  const conversion = context.conversions?.find((candidate) => candidate.resource === `${group}/${plural}`);
+  const converted = conversion ? convertObject(conversion, object, version) : { ...object, apiVersion };
+  // When the API server reads an object, it applies only the defaults of the storage version.
+  const definition = context.index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
+  const isStorageVersion = getPath(findCrdVersion(definition, version), "storage") === true;
+  return isStorageVersion ? withDefaults(converted, resource, context) : converted;
 }
 
 /** Returns the result of `kubectl apply` for an existing object. */

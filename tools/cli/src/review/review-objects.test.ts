@@ -108,6 +108,29 @@ describe("gatewright review, with objects that depend on others", () => {
     expect((await getReceived([full, widget], { old: [full], objects: [crd()] })).object).to.include({ size: 1 });
   });
 
+  it("gives an old object the defaults of the manifest's version only if that is the storage version", async () => {
+    const schema = { openAPIV3Schema: { type: "object", properties: { size: { type: "integer", default: 1 } } } };
+    const widget = (version: string) => ({
+      apiVersion: `example.com/${version}`,
+      kind: "Widget",
+      metadata: { name: "a" },
+    });
+    for (const storage of [true, false]) {
+      const versions = [
+        { name: "v1", served: true, storage: !storage },
+        { name: "v2", served: true, storage, schema },
+      ];
+      const crd = {
+        apiVersion: "apiextensions.k8s.io/v1",
+        kind: "CustomResourceDefinition",
+        metadata: { name: "widgets.example.com" },
+        spec: { group: "example.com", scope: "Cluster", names: { kind: "Widget", plural: "widgets" }, versions },
+      };
+      const { oldObject } = await getReceived([widget("v2")], { old: [widget("v1")], objects: [crd] });
+      expect(oldObject.size).to.equal(storage ? 1 : undefined);
+    }
+  });
+
   it("compares an object with its old version, and not with another overlay's copy", async () => {
     const withSizes = (...sizes: string[]) => sizes.map((size) => configMap({}, { size }));
     const { oldObject } = await getReceived(withSizes("10", "50"), { old: withSizes("10", "100") });

@@ -52,7 +52,8 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
   const cluster = createGivenCluster(username, namespace, { isNew: newCluster });
   const configurations = await createRegisteredConfigurations(config);
   const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
-  const subjects = createSubjects(options, cluster, interceptors);
+  const { conversions } = config.options;
+  const subjects = createSubjects({ ...options, conversions }, cluster, interceptors);
   const plugins = await selectPlugins(config, subjects);
   const pipeline = await startOfflinePlugins(config, {
     webhooks: plugins.webhooks,
@@ -72,7 +73,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     const review = createRequestReview({
       reviewers: [...(pipeline?.reviewers.values() ?? [])],
       interceptors,
-      conversions: config.options.conversions,
+      conversions,
       objects: {
         ...knownObjects,
         getNamespaceLabels: (name) => mutatedLabels.get(name) ?? knownObjects.getNamespaceLabels(name),

@@ -38,6 +38,15 @@ export default defineConversion({ resource: "example.com/widgets", kind: "Widget
 `,
   "large-widget.yaml":
     "{ apiVersion: example.com/v1, kind: Widget, metadata: { name: a }, spec: { scale: { replicas: 9 } } }",
+  "small-beta-widget.yaml":
+    "{ apiVersion: example.com/v1beta1, kind: Widget, metadata: { name: a }, spec: { size: 2 } }",
+  "updating.yaml": "{ conversions: [./convert.js], webhooks: { a.example.com: { plugins: [{ plugin: ./old.js }] } } }",
+  "only-updating.yaml": "webhooks: { a.example.com: { plugins: [{ plugin: ./old.js }] } }",
+  "old.js": `
+import { definePlugin } from "@gatewright/core";
+const handle = ({ oldObject }, { warn }) => warn("was " + oldObject.apiVersion + " " + JSON.stringify(oldObject.spec));
+export default definePlugin({ name: "old", validate: { on: { "example.com/*/widgets": ["UPDATE"] }, handle } });
+`,
   "capping.yaml": `
 conversions: [./convert.js]
 webhooks:
@@ -128,6 +137,27 @@ describe("gatewright review with hooks for different versions", () => {
     const { code, out } = await review("large-widget.yaml", "-c", "capping.yaml", "-o", "json");
     expect(code, out).to.equal(0);
     expect(out.replaceAll(/\s/g, "")).to.include('"patch":[{"op":"replace","path":"/spec/scale/replicas","value":5}]');
+  });
+
+  for (const flag of ["--old", "--objects"]) {
+    it(`converts the object in ${flag} to the version of the manifest`, async () => {
+      const up = await review("large-widget.yaml", flag, "small-beta-widget.yaml", "-c", "updating.yaml");
+      expect(up.out).to.include('was example.com/v1 {"scale":{"replicas":2}}');
+      const down = await review("small-beta-widget.yaml", flag, "large-widget.yaml", "-c", "updating.yaml");
+      expect(down.out).to.include('was example.com/v1beta1 {"size":9}');
+    });
+  }
+
+  it("changes only the apiVersion of the old object without a conversion", async () => {
+    const { code, out } = await review("widget.yaml", "--old", "small-beta-widget.yaml", "-c", "only-updating.yaml");
+    expect(out).to.include('was example.com/v1 {"size":2}');
+    expect(code).to.equal(0);
+  });
+
+  it("fails if the old object can't be converted", async () => {
+    const { code, out } = await review("small-beta-widget.yaml", "--old", "widget.yaml", "-c", "updating.yaml");
+    expect(out).to.include("cannot convert the old object to example.com/v1beta1: v1beta1.fromHub failed");
+    expect(code).to.equal(1);
   });
 
   it("names the function of a conversion that fails", async () => {
