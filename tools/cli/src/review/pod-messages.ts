@@ -1,24 +1,30 @@
 import { describeError } from "@gatewright/core/diagnostics";
 import { formatDenial } from "@gatewright/core/review";
 import type { WebhookCall } from "@gatewright/simulator";
-import { formatPatch, isUndecided, type Place, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
+import {
+  formatPatch,
+  isUndecided,
+  type MessageOptions,
+  type Place,
+  type ReviewMessage,
+  toMessages,
+} from "@gatewright/simulator/manifests";
 
 /**
  * Converts the results for the Pods that a workload will create to messages about the workload.
  *
  * @param locate - returns the position of a field of the Pod in the workload
- * @param missingReads - the resources that plugins tried to read and that `--objects` lacks, by plugin
  */
 export function toPodMessages(
   calls: readonly WebhookCall[],
   locate: (field: string) => Place,
-  missingReads: ReadonlyMap<string, ReadonlySet<string>>,
+  options: MessageOptions,
 ): ReviewMessage[] {
   const messages: ReviewMessage[] = [];
   const add = (kind: ReviewMessage["kind"], plugin: string, message: string, field = "spec") => {
     messages.push({ enforcement: "enforce", ofPods: true, kind, plugin, message, place: locate(field) });
   };
-  const readFailures = toMessages([], () => locate("spec"), { missing: missingReads });
+  const readFailures = toMessages([], () => locate("spec"), options);
   for (const { outcome, uncertainty } of calls) {
     const isCertain = uncertainty === undefined;
     const warn = (plugin: string, message: string, field?: string) =>
@@ -39,6 +45,11 @@ export function toPodMessages(
     if (isCertain && patch.length > 0) {
       add("change", changedBy.join(", "), `will change the Pods: ${formatPatch(patch)}`);
     }
+  }
+  // Report plugins in warn and audit mode as for a bare Pod.
+  for (const { field = "spec", message, ...result } of toMessages(calls, () => locate("spec"), options)) {
+    if (result.enforcement === "enforce") continue;
+    messages.push({ ...result, ofPods: true, message: `${message} (for the Pods)`, place: locate(field) });
   }
   // Deduplicate, because a webhook that may not be called runs in both phases even after a denial.
   return [...new Map(messages.map((message) => [JSON.stringify(message), message])).values()];

@@ -164,7 +164,7 @@ function listMessages(
   const { pods } = result;
   if (pods === undefined) return messages;
   const placeInPod = (field: string) => locate(toPointer(`${pods.path}.${field}`));
-  const podMessages = toPodMessages(pods.calls, placeInPod, pods.missing);
+  const podMessages = toPodMessages(pods.calls, placeInPod, { missing: pods.missing, getEnforcement, getFailureHint });
   // If a plugin has already reported a problem of the workload, add only its changes to the Pods.
   const reported = new Set(messages.filter(({ kind }) => kind !== "change").map(({ plugin }) => plugin));
   return [...messages, ...podMessages.filter(({ kind, plugin }) => kind === "change" || !reported.has(plugin))];

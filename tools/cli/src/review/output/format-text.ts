@@ -91,7 +91,7 @@ function formatSummary(objects: readonly ObjectReview[], errorCount: number, pai
   const count = (result: ObjectReview["result"]) => objects.filter((object) => object.result === result).length;
   const warningCount = objects.flatMap(({ messages }) => messages).filter(isWarning).length;
   const withChangedPods = objects.filter(({ messages }) =>
-    messages.some(({ kind, ofPods }) => kind === "change" && ofPods),
+    messages.some(({ kind, ofPods, enforcement }) => kind === "change" && ofPods && enforcement === "enforce"),
   ).length;
   const counts = [
     [count("denied"), "denied", "error"],
