@@ -43,6 +43,16 @@ describe("Helm chart, rendered by helm", () => {
     expect(await rejection(installation, {})).to.include("install with --namespace shop");
   });
 
+  it("warns in its notes about a release in the namespace default, and still renders it", async () => {
+    const { kubeconfig } = await useControlPlane(import.meta.filename);
+    const chart = write(plainInstallation);
+    const install = (...args: string[]) =>
+      helm("install", "a", chart, "--dry-run", "--kubeconfig", kubeconfig, ...args);
+    expect(await install()).to.match(/^WARNING: .*"default"/m);
+    expect(await install("--namespace", "shop")).not.to.include("WARNING");
+    expect(await helm("template", chart)).to.include("kind: Deployment");
+  });
+
   it("ignores the objects that an older configuration has left in the folder", async () => {
     const chart = write(plainInstallation);
     const old = "{ apiVersion: v1, kind: ServiceAccount, metadata: { name: left-over } }";
