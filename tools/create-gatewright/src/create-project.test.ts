@@ -47,6 +47,16 @@ describe("createProject(folder, options)", () => {
     }
   });
 
+  it("keeps the private key from certs create-client out of Git and images", () => {
+    const resource = resources.find((known) => known.resource === "pods") ?? expect.fail();
+    const readLines = (...path: string[]) => readFileSync(join(folder, ...path), "utf8").split("\n");
+    for (const template of ["validate", "mutate", "package", "policies"] as const) {
+      createProject(join(folder, template), { template, resource });
+      expect(readLines(template, ".gitignore"), template).to.include("kubeconfig.yaml");
+    }
+    expect(readLines("validate", ".dockerignore")).to.include("**/kubeconfig.yaml");
+  });
+
   it("rejects the resources that are excluded by default, and writes nothing", () => {
     const project = join(folder, "rejected");
     for (const name of excluded) {
