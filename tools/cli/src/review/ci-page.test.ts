@@ -72,6 +72,8 @@ describeWithGit("the CI setup in docs/ci.md, for a pull request with one changed
     // GitHub checks out a merge of both branches.
     git(origin, "checkout", "--quiet", "-b", "merge");
     git(origin, "merge", "--quiet", "--no-edit", "change");
+    // The author can push a tag, which git prefers to the remote branch of the same name.
+    git(origin, "tag", "origin/main", "change");
   });
 
   /** Runs a job's commands, except for `npm ci`, in a new clone of a branch. */
@@ -111,7 +113,7 @@ describeWithGit("the CI setup in docs/ci.md, for a pull request with one changed
 
   it("reports one failed test, on GitLab", async () => {
     const { clone, status } = await runJob("change", workflows.gitlab.review.script, (cloneFolder) => ({
-      CI_MERGE_REQUEST_DIFF_BASE_SHA: git(cloneFolder, "merge-base", "HEAD", "origin/main"),
+      CI_MERGE_REQUEST_DIFF_BASE_SHA: git(cloneFolder, "merge-base", "HEAD", "refs/remotes/origin/main"),
       CI_PROJECT_DIR: cloneFolder,
     }));
     const report = (await parse(await readFile(join(clone, "review.xml"), "utf8"))) as TestSuites;

@@ -69,7 +69,7 @@ export function reviewCommand(terminal: Terminal): Command {
     .addOption(failOnOption())
     .option(
       "--old <source>",
-      "old version of the files: git:REF, a file with the old manifests, or a folder with an old version of the working directory",
+      "old version of the files: git:REF, a file with the old manifests, or a folder with an old version of the working directory (experimental: the output can change in any release)",
     )
     .option(
       "-o, --output <format[=file]>",
@@ -95,7 +95,10 @@ export function reviewCommand(terminal: Terminal): Command {
       "gatewright review --snapshot cluster.yaml\n  gatewright review k8s/ --objects cluster.yaml",
       "with plugins that read the cluster",
     ],
-    ["gatewright review k8s/ --old git:origin/main -o sarif=review.sarif", "only what a pull request changes"],
+    [
+      "gatewright review k8s/ --old git:refs/remotes/origin/main -o sarif=review.sarif",
+      "only what a pull request changes",
+    ],
     [
       "gatewright review reviews.jsonl -c new.yaml --against old.yaml",
       "the effect of a new policy on recorded requests",
