@@ -48,11 +48,11 @@ const rule = {
       examples: [{ configmaps: 1, pods: 10, "requests.cpu": "4" }],
     },
     limitRange: {
-      description: "The spec of the LimitRange.",
+      description: "The spec of the LimitRange. Without a default, a container's max becomes its default.",
       type: "object",
       additionalProperties: false,
       required: ["limits"],
-      examples: [{ limits: [{ type: "Container", max: { cpu: "2" } }] }],
+      examples: [{ limits: [{ type: "Container", defaultRequest: { cpu: "100m" } }] }],
       properties: {
         limits: {
           type: "array",
