@@ -36,8 +36,9 @@ export interface ReconcileContext<Config = unknown, State = unknown, Kept = Reco
   /** The plugin's logger. Each line has the object's name and namespace. */
   readonly log: Logger;
   /**
-   * Aborts when the server loses the Lease or is closed. The next leader reconciles this object again. There is no
-   * other timeout, but calls that run for a minute are logged.
+   * Aborts when the server loses the Lease or is closed. The next leader reconciles this object again if it still
+   * exists, so use a finalizer for cleanup. There is no other timeout, and slow calls aren't logged. This server can't
+   * lead again until its calls have returned.
    */
   readonly signal: AbortSignal;
 }
