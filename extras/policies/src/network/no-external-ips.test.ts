@@ -3,6 +3,7 @@ import { service } from "../../test/service.ts";
 import plugin from "./no-external-ips.ts";
 
 const old = service({ externalIPs: ["8.8.8.8"] });
+const withRepeatedIp = (ip: string) => service({ externalIPs: Array<string>(50_000).fill(ip) });
 
 PluginTester.run(plugin, {
   config: { allowed: ["192.0.2.10"] },
@@ -12,6 +13,11 @@ PluginTester.run(plugin, {
       name: "addresses in allowed ranges",
       config: { allowed: ["10.0.0.0/8", "2001:DB8::/32"] },
       request: creates(service({ externalIPs: ["10.1.2.3", "2001:db8::1"] })),
+    },
+    {
+      name: "replacing so many addresses that a quadratic search would time out",
+      request: updates(withRepeatedIp("192.100.100.100"), withRepeatedIp("192.100.100.101")),
+      config: { allowed: ["192.100.100.101"] },
     },
     { name: "a Service without addresses", request: creates(service({ externalIPs: null })) },
   ],

@@ -47,10 +47,10 @@ export default definePlugin({
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
     handle({ object, oldObject }, { state: allowlists, deny }) {
-      const oldIps = oldObject?.spec?.externalIPs ?? [];
+      const oldIps = new Set(oldObject?.spec?.externalIPs);
       for (const [index, ip] of (object.spec?.externalIPs ?? []).entries()) {
         const family = getFamily(ip);
-        if (oldIps.includes(ip) || allowlists[family].check(ip, family)) continue;
+        if (oldIps.has(ip) || allowlists[family].check(ip, family)) continue;
         deny(`${ip} is not allowed: use a Service of type LoadBalancer, or an Ingress`, {
           field: `spec.externalIPs[${index}]`,
         });
