@@ -1,4 +1,4 @@
-import { type Container, isContainer, isPlain, startsWithDigit } from "./values.ts";
+import { type Container, isContainer, isDigit, isPlain } from "./values.ts";
 
 /** Makes `T` recursively writable. The inverse of `DeepReadonly`. */
 export type DeepWritable<T> = T extends object ? WritableObject<T> : T;
@@ -36,6 +36,6 @@ export function copyShallow(object: Container): Container {
 
 /** Checks only the first key, because JavaScript lists numeric keys before all others. */
 function hasNumericKey(object: Container): boolean {
-  for (const key in object) return startsWithDigit(key);
+  for (const key in object) return isDigit(key.charCodeAt(0));
   return false;
 }

@@ -1,5 +1,5 @@
 import { isLargeInteger } from "./exact-integers.ts";
-import { type Container, isContainer, startsWithDigit } from "./values.ts";
+import { type Container, isContainer, isDigit } from "./values.ts";
 
 export interface JsonMeasurements {
   /** The nesting depth: 0 for a string, 1 for `{}`. */
@@ -37,7 +37,7 @@ export function measureJson(json: unknown): JsonMeasurements {
       let members = 0;
       for (const key in container) {
         // JavaScript lists numeric keys before all others.
-        if (members++ === 0 && startsWithDigit(key)) result.mayHaveNumericKeys = true;
+        if (members++ === 0 && isDigit(key.charCodeAt(0))) result.mayHaveNumericKeys = true;
         const member = container[key];
         if (typeof member !== "string" && Object.prototype.hasOwnProperty.call(container, key)) visit(member);
       }

@@ -20,9 +20,8 @@ export function isPlain(value: object): boolean {
 const ZERO = "0".charCodeAt(0);
 const NINE = "9".charCodeAt(0);
 
-export function startsWithDigit(key: string): boolean {
-  const code = key.charCodeAt(0);
-  return code >= ZERO && code <= NINE;
+export function isDigit(charCode: number): boolean {
+  return charCode >= ZERO && charCode <= NINE;
 }
 
 /**

@@ -1,3 +1,5 @@
+import { isDigit } from "../json/values.ts";
+
 /** The number of JSON values in a text, as `docs/limits.md` defines it. */
 export interface ValueCounts {
   readonly total: number;
@@ -16,7 +18,6 @@ const REQUEST_LEVEL = 2;
 const encode = (text: string) => new TextEncoder().encode(text);
 
 const [QUOTE, BACKSLASH, COMMA, COLON, OPEN_BRACKET, OPEN_BRACE, CLOSE_BRACKET, CLOSE_BRACE] = encode('"\\,:[{]}');
-const DIGITS = new Set<number | undefined>(encode("0123456789"));
 /** The escapes of the digits are `\u0030` to `\u0039`. */
 const DIGIT_ESCAPE = encode("\\u003");
 const OBJECT_KEY = encode('"object"');
@@ -29,17 +30,19 @@ const OLD_OBJECT_KEY = encode('"oldObject"');
 export function countValues(json: Uint8Array): ValueCounts {
   const counts = { total: 0, object: 0, oldObject: 0 };
   let level = 0;
-  let lastString = { start: 0, isNumeric: false };
+  let stringStart = 0;
+  let isNumeric = false;
   let requestField = { keyStart: 0, valuesBefore: 0 };
   for (let at = 0; at < json.length; at++) {
     switch (json[at]) {
       case QUOTE:
-        lastString = { start: at, isNumeric: isNumericString(json, at) };
+        stringStart = at;
+        isNumeric = isNumericString(json, at);
         at = findClosingQuote(json, at);
         break;
       case COLON:
-        counts.total += lastString.isNumeric ? 1 + NUMERIC_KEY_VALUES : 1;
-        if (level === REQUEST_LEVEL) requestField = { keyStart: lastString.start, valuesBefore: counts.total };
+        counts.total += isNumeric ? 1 + NUMERIC_KEY_VALUES : 1;
+        if (level === REQUEST_LEVEL) requestField = { keyStart: stringStart, valuesBefore: counts.total };
         break;
       case COMMA:
         counts.total++;
@@ -73,7 +76,7 @@ function isNumericString(json: Uint8Array, openingQuote: number): boolean {
   let at = openingQuote + 1;
   do {
     if (hasBytesAt(json, at, DIGIT_ESCAPE)) at += DIGIT_ESCAPE.length;
-    if (!DIGITS.has(json[at++])) return false;
+    if (!isDigit(json[at++] ?? 0)) return false;
   } while (json[at] !== QUOTE);
   return true;
 }
