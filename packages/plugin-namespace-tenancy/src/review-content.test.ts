@@ -1,4 +1,6 @@
-import { connects, creates, deletes, evicts, PluginTester, updates } from "@gatewright/testing";
+import { admit, connects, creates, deletes, evicts, PluginTester, updates } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
 import { belongsTo, configMap, createCluster, namespace, OWNERS, pod, roleBinding } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
 
@@ -318,4 +320,13 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
       message: /is not a member/,
     },
   ],
+});
+
+describe("namespace-tenancy: a RoleBinding with very many subjects", () => {
+  it("is reviewed without a quadratic search, which would time out", async () => {
+    const withRepeated = (user: string) => roleBinding("team-a", Array<string>(50_000).fill(user));
+    const request = updates(withRepeated("group:leads"), withRepeated("group:leadz"));
+    const result = await admit([namespaceTenancy()], request, { cluster: cluster() });
+    expect(result.status?.message).to.include("may have at most 100 subjects");
+  });
 });

@@ -79,10 +79,10 @@ function findBindingProblems(
   const problems: Problem[] = [];
   const addProblem = (text: string, field: string) =>
     problems.push({ message: `RoleBindings in namespace ${quoteName(namespace)} ${text}`, field });
-  const oldSubjects = (before?.subjects ?? []).map((subject) => getSubjectName(subject, namespace));
+  const oldSubjects = new Set(before?.subjects?.map((subject) => getSubjectName(subject, namespace)));
   const addedSubjects = subjects
     .map((subject) => getSubjectName(subject, namespace))
-    .filter((name) => !oldSubjects.includes(name));
+    .filter((name) => !oldSubjects.has(name));
   const tenants = [...owners, ...members];
   const foreignSubjects = addedSubjects.filter(
     (subject) => !tenants.includes(subject) && !isAccountOrGroupOf(subject, namespace),
