@@ -187,9 +187,12 @@ function createAppliedSubject(source: SourceObject, context: SubjectContext): Su
 function findStored(object: KubernetesObject, resource: string, context: SubjectContext): KubernetesObject | undefined {
   const { group, resource: plural } = splitResourceKey(resource);
   const conversion = context.conversions?.find((candidate) => candidate.resource === `${group}/${plural}`);
-  const versions = conversion === undefined ? [] : [conversion.hub, ...Object.keys(conversion.versions)];
-  const resources = [resource, ...versions.map((version) => `${group}/${version}/${plural}`)];
+  const resources = [resource, ...listVersions(conversion).map((version) => `${group}/${version}/${plural}`)];
   return resources.flatMap((candidate) => context.cluster.find(candidate, object) ?? [])[0];
+}
+
+function listVersions(conversion: Conversion | undefined): string[] {
+  return conversion === undefined ? [] : [conversion.hub, ...Object.keys(conversion.versions)];
 }
 
 /**
@@ -202,7 +205,9 @@ function convertOldObject(object: KubernetesObject, resource: string, context: S
   const apiVersion = toApiVersion(group, version);
   if (object.apiVersion === apiVersion) return object;
   const conversion = context.conversions?.find((candidate) => candidate.resource === `${group}/${plural}`);
-  const converted = conversion ? convertObject(conversion, object, version) : { ...object, apiVersion };
+  // A change that moves a manifest off a retired version must be able to pass.
+  const isKnown = listVersions(conversion).some((known) => toApiVersion(group, known) === object.apiVersion);
+  const converted = conversion && isKnown ? convertObject(conversion, object, version) : { ...object, apiVersion };
   // When the API server reads an object, it applies only the defaults of the storage version.
   const definition = context.index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
   const isStorageVersion = getPath(findCrdVersion(definition, version), "storage") === true;

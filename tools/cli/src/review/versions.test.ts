@@ -40,6 +40,7 @@ export default defineConversion({ resource: "example.com/widgets", kind: "Widget
     "{ apiVersion: example.com/v1, kind: Widget, metadata: { name: a }, spec: { scale: { replicas: 9 } } }",
   "small-beta-widget.yaml":
     "{ apiVersion: example.com/v1beta1, kind: Widget, metadata: { name: a }, spec: { size: 2 } }",
+  "retired-widget.yaml": "{ apiVersion: example.com/v0, kind: Widget, metadata: { name: a }, spec: { size: 2 } }",
   "updating.yaml": "{ conversions: [./convert.js], webhooks: { a.example.com: { plugins: [{ plugin: ./old.js }] } } }",
   "only-updating.yaml": "webhooks: { a.example.com: { plugins: [{ plugin: ./old.js }] } }",
   "old.js": `
@@ -152,6 +153,11 @@ describe("gatewright review with hooks for different versions", () => {
     const { code, out } = await review("widget.yaml", "--old", "small-beta-widget.yaml", "-c", "only-updating.yaml");
     expect(out).to.include('was example.com/v1 {"size":2}');
     expect(code).to.equal(0);
+  });
+
+  it("lets a manifest leave a version that the conversion no longer knows", async () => {
+    const { code, out } = await review("widget.yaml", "--old", "retired-widget.yaml", "-c", "updating.yaml");
+    expect(code, out).to.equal(0);
   });
 
   it("fails if the old object can't be converted", async () => {
