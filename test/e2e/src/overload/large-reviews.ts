@@ -37,8 +37,12 @@ const shapes: Record<string, () => string> = {
   "escaped text": () => `"${"\\u003c".repeat(MAX_STORED_BYTES)}"`,
 };
 
-/** Returns the body of an AdmissionReview for a Pod with these containers. In an UPDATE, both objects have them. */
-export function createReviewBody(operation: "CREATE" | "UPDATE" | "DELETE", containers: string): Buffer {
+/** Returns the body of an AdmissionReview for a Pod with these containers. */
+export function createReviewBody(
+  operation: "CREATE" | "UPDATE" | "DELETE",
+  containers: string,
+  oldContainers = containers,
+): Buffer {
   const request = {
     uid: "0ab1c2d3-4e5f-6071-8293-a4b5c6d7e8f9",
     kind: { group: "", version: "v1", kind: "Pod" },
@@ -48,8 +52,9 @@ export function createReviewBody(operation: "CREATE" | "UPDATE" | "DELETE", cont
     operation,
     userInfo: { username: "alice" },
   };
-  const object = `{"metadata":{"name":"web"},"spec":{"containers":[${containers}]}}`;
-  const objects = `"object":${operation === "DELETE" ? "null" : object},"oldObject":${operation === "CREATE" ? "null" : object}`;
+  const toPod = (list: string) => `{"metadata":{"name":"web"},"spec":{"containers":[${list}]}}`;
+  const object = operation === "DELETE" ? "null" : toPod(containers);
+  const objects = `"object":${object},"oldObject":${operation === "CREATE" ? "null" : toPod(oldContainers)}`;
   // The objects are already JSON text, so splice them in before the request's closing brace.
   const requestJson = `${JSON.stringify(request).slice(0, -1)},${objects}}`;
   return Buffer.from(`{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview","request":${requestJson}}`);

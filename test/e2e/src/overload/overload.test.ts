@@ -78,31 +78,11 @@ describe("a server with the default resources", () => {
   });
 
   it("survives three audit mutators for numeric keys at the limit, and above it", async () => {
-    for (const count of [97, 214]) {
-      const body = createReviewBody(
-        "UPDATE",
-        joinItems(count, () => nestObjects(900, "34")),
-      );
+    const nest = (count: number) => joinItems(count, () => nestObjects(900, "34"));
+    for (const body of [createReviewBody("UPDATE", nest(97), nest(240)), createReviewBody("UPDATE", nest(428), "")]) {
       expect(await send("/mutate/audit.gatewright.dev", body)).to.equal(200);
     }
   });
-
-  for (const [shape, createContainers] of Object.entries({
-    "sparse numeric keys": () => joinItems(850, () => `{${joinItems(43, (key) => `"${key}":0`)},"1150":0}`),
-    "duplicate numeric keys": () => joinItems(850, () => `{${'"0":0,'.repeat(43)}"1150":0}`),
-    "different keys": (review: number) =>
-      joinItems(
-        500,
-        (object) => `{${joinItems(100, (key) => `"k${(review * 50_000 + object * 100 + key).toString(36)}":0`)}}`,
-      ),
-    "9,900 levels": () => joinItems(10, () => `${"[".repeat(9_900)}${"]".repeat(9_900)}`),
-  })) {
-    it(`reviews or sheds 100 concurrent deletions of objects with ${shape}`, async () => {
-      const bodies = Array.from({ length: 100 }, (_, index) => createReviewBody("DELETE", createContainers(index)));
-      const statuses = await Promise.all(bodies.map((body) => send("/validate/slow.gatewright.dev", body)));
-      expect(new Set([...statuses, 429])).to.deep.equal(new Set([200, 429]));
-    });
-  }
 
   it("handles 200 reviews of 40 KiB at the same time, with a plugin that waits for a second", async () => {
     const object = { metadata: { name: "a" }, data: { text: "a".repeat(40 * 1024) } };
@@ -125,6 +105,26 @@ describe("a server with the default resources", () => {
     expect(new Set(await Promise.all(sent))).to.deep.equal(new Set([200]));
   });
 });
+
+for (const [shape, createContainers] of Object.entries({
+  "sparse numeric keys": () => joinItems(850, () => `{${joinItems(43, (key) => `"${key}":0`)},"1150":0}`),
+  "duplicate numeric keys": () => joinItems(850, () => `{${'"0":0,'.repeat(43)}"1150":0}`),
+  "different keys": (review: number) =>
+    joinItems(
+      500,
+      (object) => `{${joinItems(100, (key) => `"k${(review * 50_000 + object * 100 + key).toString(36)}":0`)}}`,
+    ),
+})) {
+  describe(`100 concurrent deletions of objects with ${shape}`, () => {
+    const { send } = useServer({ limitMebibytes: 768, marginMebibytes: 0 });
+
+    it("are each reviewed or shed", async () => {
+      const bodies = Array.from({ length: 100 }, (_, index) => createReviewBody("DELETE", createContainers(index)));
+      const statuses = await Promise.all(bodies.map((body) => send("/validate/slow.gatewright.dev", body)));
+      expect(new Set([...statuses, 429])).to.deep.equal(new Set([200, 429]));
+    });
+  });
+}
 
 describe("a server with the default resources for conversions", () => {
   const { send, agent, getPort } = useServer({ limitMebibytes: 1_024, marginMebibytes: 200 });

@@ -41,9 +41,12 @@ const waits = definePlugin({
   },
 });
 
+let backendRecovery: Promise<void> | undefined;
+
+/** Holds all deletions until 15 s after the first, so that they pile up even on a slow machine. */
 const slowDeletions = definePlugin({
   name: "slow-deletions",
-  validate: { on: { "v1/pods": ["DELETE"] }, handle: () => delay(4_000) },
+  validate: { on: { "v1/pods": ["DELETE"] }, handle: () => (backendRecovery ??= delay(15_000)) },
 });
 
 /** Unenforced mutators run in parallel, so their copies of the object are in memory together. */
