@@ -85,7 +85,7 @@ export const coverageChecks: readonly Check[] = [
       "response in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these " +
       "requests instead.",
     source: GOOD_PRACTICES,
-    fix: "If no request may go unchecked, first exclude kube-system and the namespaces of the network plugin and all webhook servers, and keep the existing exclusions. Then set failurePolicy to Fail, and run gatewright doctor on the cluster. Excluded namespaces go unchecked, so add none to a webhook that matches only its server's own custom resources.",
+    fix: "If no request may go unchecked, first exclude kube-system and the namespaces of the network plugin and all webhook servers (unless the webhook matches only its server's own custom resources), and keep the existing exclusions. Then set failurePolicy to Fail, and run gatewright doctor on the cluster.",
     *find(context) {
       for (const interceptor of context.interceptors.filter(isValidating)) {
         if (interceptor.failurePolicy !== "Ignore" || isNotEnforced(interceptor)) continue;
