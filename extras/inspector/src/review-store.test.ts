@@ -37,7 +37,7 @@ describe("ReviewStore", () => {
 
   it("needs no more memory for numeric keys than for their text", () => {
     const store = new ReviewStore();
-    const patch = [{ op: "add", path: "/x", value: Array<object>(5_000).fill({ 34: 0 }) }] as const;
+    const patch = [{ op: "add", path: "/x", value: Array.from({ length: 5_000 }, () => ({ 34: 0 })) }] as const;
     const megabytes = measureKeptMegabytes((text) => store.add({ ...createReview(text.slice(0, 5), "denied"), patch }));
     // The parsed objects would take 35 MB.
     expect(megabytes).to.be.below(5);

@@ -39,7 +39,7 @@ const protectSecrets = definePlugin({
 });
 
 const allow = (resource: string, ...operations: ("UPDATE" | "DELETE")[]) =>
-  definePlugin({ name: "allow", validate: { on: { [resource]: operations }, handle() {} } })();
+  definePlugin({ name: "allow", validate: { on: () => ({ [resource]: operations }), handle() {} } })();
 
 describe("an object that a user with the role edit has padded", () => {
   const bed = useTestBed();
@@ -103,9 +103,10 @@ describe("an object that a user with the role edit has padded", () => {
     const pod = getPath(`pods/${name}`);
 
     // Add as many tolerations as the limit allows.
+    const addition = { op: "add", path: "/spec/tolerations/-", value: { operator: "Exists" } };
     const statuses = new Set<number>();
     for (let count = 512; count >= 1; count /= 2) {
-      const body = Array<object>(count).fill({ op: "add", path: "/spec/tolerations/-", value: { operator: "Exists" } });
+      const body = Array.from({ length: count }, () => addition);
       const patch = { ...asEditor, method: "PATCH", contentType: "application/json-patch+json", body };
       statuses.add((await bed.plane.request(pod, patch)).status);
     }
