@@ -168,8 +168,8 @@ describe("the site", () => {
     ] as const) {
       expect(Math.max(...(await getOverflows(route, selector))), route).to.equal(0);
     }
-    // The README has a diagram, which overflows. Its other blocks of text wrap.
-    expect(Math.max(...(await getOverflows("start.html", ".language-text pre")))).to.be.above(0);
+    // This page has a diagram, which overflows.
+    expect(Math.max(...(await getOverflows("docs/architecture.html", ".language-text pre")))).to.be.above(0);
   });
 
   it("shows the list of policies at the top of their page", async () => {
