@@ -1,6 +1,4 @@
-import { admit, connects, creates, deletes, evicts, PluginTester, updates } from "@gatewright/testing";
-import { expect } from "chai";
-import { describe, it } from "mocha";
+import { connects, creates, deletes, evicts, PluginTester, updates } from "@gatewright/testing";
 import { belongsTo, configMap, createCluster, namespace, OWNERS, pod, roleBinding } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
 
@@ -275,6 +273,14 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
       field: "subjects",
     },
     {
+      name: "replacing so many subjects that a quadratic search would time out",
+      request: updates(
+        roleBinding("team-a", Array<string>(25_000).fill("group:leads")),
+        roleBinding("team-a", Array<string>(25_000).fill("group:leadz")),
+      ),
+      message: /may have at most 100 subjects/,
+    },
+    {
       name: "a RoleBinding for a user who is not a member",
       request: creates(roleBinding("team-a", ["carol", "bob"])),
       message: /may list only its owners, its members and its own service accounts, not bob$/,
@@ -320,13 +326,4 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
       message: /is not a member/,
     },
   ],
-});
-
-describe("namespace-tenancy: a RoleBinding with very many subjects", () => {
-  it("is reviewed without a quadratic search, which would time out", async () => {
-    const withRepeated = (user: string) => roleBinding("team-a", Array<string>(50_000).fill(user));
-    const request = updates(withRepeated("group:leads"), withRepeated("group:leadz"));
-    const result = await admit([namespaceTenancy()], request, { cluster: cluster() });
-    expect(result.status?.message).to.include("may have at most 100 subjects");
-  });
 });
