@@ -108,8 +108,7 @@ function changesSpecFinalizers(before: Namespace, after: NonNullable<Namespace>)
  * Unassigning is allowed, because the API server does so whenever a user changes a field.
  */
 function addsManagedFields(before: Namespace, after: Namespace): boolean {
-  const oldEntries = getManagedFields(before);
-  return getManagedFields(after).some((entry) => !oldEntries.some((oldEntry) => isSubset(entry, oldEntry)));
+  return !isSubset(getManagedFields(after), getManagedFields(before));
 }
 
 /** Returns the fields that `managedFields` assigns to this plugin, one tree for each entry. */
@@ -119,11 +118,24 @@ function getManagedFields(namespace: Namespace): FieldTree[] {
     .map(({ fieldsV1 }) => (fieldsV1 ?? {}) as FieldTree);
 }
 
-function isSubset(fields: FieldTree, superset: FieldTree): boolean {
-  const entries = Object.entries(fields);
+/** Compares the unions of two lists of trees. It takes linear time, because an owner can store thousands of entries. */
+function isSubset(trees: readonly FieldTree[], superset: readonly FieldTree[]): boolean {
+  if (superset.length === 0) return trees.length === 0;
   // An empty object stands for the field itself, and so does the key `.` beside the fields in it.
-  if (entries.length === 0) return superset["."] !== undefined || Object.keys(superset).length === 0;
-  return entries.every(([key, value]) => Object.hasOwn(superset, key) && isSubset(value, superset[key] as FieldTree));
+  const isEmpty = (tree: FieldTree) => Object.keys(tree).length === 0;
+  if (trees.some(isEmpty) && !superset.some((tree) => tree["."] !== undefined || isEmpty(tree))) return false;
+  const supersetChildren = groupChildren(superset);
+  return [...groupChildren(trees)].every(([key, children]) => isSubset(children, supersetChildren.get(key) ?? []));
+}
+
+function groupChildren(trees: readonly FieldTree[]): Map<string, FieldTree[]> {
+  const groups = new Map<string, FieldTree[]>();
+  for (const [key, child] of trees.flatMap((tree) => Object.entries(tree))) {
+    const group = groups.get(key) ?? [];
+    group.push(child);
+    groups.set(key, group);
+  }
+  return groups;
 }
 
 /** Compares two values as JSON, where a missing list equals an empty one. */
