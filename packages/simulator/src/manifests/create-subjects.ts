@@ -1,5 +1,5 @@
 import type { AdmissionRequest, Conversion, KubernetesObject, UserInfo } from "@gatewright/core";
-import { createRequest, isRecord } from "@gatewright/core/k8s";
+import { createRequest, isCustomGroup, isRecord } from "@gatewright/core/k8s";
 import { convertObject, decodeReview } from "@gatewright/core/review";
 import type { GivenCluster } from "../cluster/given-cluster.ts";
 import type { Interceptor } from "../match/interceptors.ts";
@@ -196,18 +196,20 @@ function listVersions(conversion: Conversion | undefined): string[] {
 }
 
 /**
- * Returns an existing object in the version of `resource`. Without a conversion, its fields aren't converted.
+ * Returns an existing object in the version of `resource`. A custom resource without a conversion gets only the new
+ * `apiVersion`, as with the strategy `None`. Built-in resources and retired versions are returned unchanged.
  *
  * @throws Error if the conversion fails
  */
 function convertOldObject(object: KubernetesObject, resource: string, context: SubjectContext): KubernetesObject {
   const { group, version, resource: plural } = splitResourceKey(resource);
   const apiVersion = toApiVersion(group, version);
-  if (object.apiVersion === apiVersion) return object;
+  if (object.apiVersion === apiVersion || !isCustomGroup(group)) return object;
   const conversion = context.conversions?.find((candidate) => candidate.resource === `${group}/${plural}`);
   // A change that moves a manifest off a retired version must be able to pass.
   const isKnown = listVersions(conversion).some((known) => toApiVersion(group, known) === object.apiVersion);
-  const converted = conversion && isKnown ? convertObject(conversion, object, version) : { ...object, apiVersion };
+  if (conversion && !isKnown) return object;
+  const converted = conversion ? convertObject(conversion, object, version) : { ...object, apiVersion };
   // When the API server reads an object, it applies only the defaults of the storage version.
   const definition = context.index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
   const isStorageVersion = getPath(findCrdVersion(definition, version), "storage") === true;

@@ -131,6 +131,17 @@ describe("gatewright review, with objects that depend on others", () => {
     }
   });
 
+  it("keeps the apiVersion of an old built-in object, whose fields it can't convert", async () => {
+    const autoscaler = (version: string) => ({
+      apiVersion: `autoscaling/${version}`,
+      kind: "HorizontalPodAutoscaler",
+      metadata: { name: "a" },
+      spec: { maxReplicas: 2, scaleTargetRef: { kind: "Deployment", name: "a" } },
+    });
+    const { oldObject } = await getReceived([autoscaler("v2")], { old: [autoscaler("v1")] });
+    expect(oldObject.apiVersion).to.equal("autoscaling/v1");
+  });
+
   it("compares an object with its old version, and not with another overlay's copy", async () => {
     const withSizes = (...sizes: string[]) => sizes.map((size) => configMap({}, { size }));
     const { oldObject } = await getReceived(withSizes("10", "50"), { old: withSizes("10", "100") });

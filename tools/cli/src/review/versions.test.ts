@@ -157,6 +157,7 @@ describe("gatewright review with hooks for different versions", () => {
 
   it("lets a manifest leave a version that the conversion no longer knows", async () => {
     const { code, out } = await review("widget.yaml", "--old", "retired-widget.yaml", "-c", "updating.yaml");
+    expect(out).to.include('was example.com/v0 {"size":2}');
     expect(code, out).to.equal(0);
   });
 
