@@ -206,7 +206,7 @@ function convertOldObject(object: KubernetesObject, resource: string, context: S
   const apiVersion = toApiVersion(group, version);
   if (object.apiVersion === apiVersion || !isCustomGroup(group)) return object;
   const conversion = context.conversions?.find((candidate) => candidate.resource === `${group}/${plural}`);
-  // A change that moves a manifest off a retired version must be able to pass.
+  // Converting would fail every change that moves a manifest off a retired version.
   const isKnown = listVersions(conversion).some((known) => toApiVersion(group, known) === object.apiVersion);
   if (conversion && !isKnown) return object;
   const converted = conversion ? convertObject(conversion, object, version) : { ...object, apiVersion };
