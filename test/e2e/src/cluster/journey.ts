@@ -431,9 +431,11 @@ describe("Gatewright in a cluster", function () {
 
   step("replaces its CA on gatewright certs rotate", async () => {
     const getCaBundle = `kubectl get validatingwebhookconfiguration gatewright --output jsonpath='{.webhooks[0].clientConfig.caBundle}'`;
-    const oldCaBundle = await run(getCaBundle);
+    const readCaBundle = async () => atob(await run(getCaBundle)).trim();
+    const oldCa = await readCaBundle();
     await run("gatewright certs rotate");
-    expect(await run(getCaBundle)).not.to.include(oldCaBundle);
+    // The command only writes the Secret, from which the server then updates the caBundle.
+    await waitUntil(async () => !(await readCaBundle()).includes(oldCa), { what: "a caBundle without the old CA" });
   });
 
   step("keeps converting a custom resource during CA rotation and after gatewright unregister", async () => {
