@@ -28,9 +28,12 @@ export function createNotesTemplate({
 "registered the webhooks" at that point. To wait for it:
 
     gatewright register ${flags}`
-      : `Then register the webhooks, and unregister them before \`helm uninstall\`:
+      : `Then register the webhooks:
 
     gatewright register ${flags}
+
+Before \`helm uninstall\`, unregister them:
+
     gatewright unregister --config ${file}`,
     ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the configured issuer."]),
     ...(hostNetwork
