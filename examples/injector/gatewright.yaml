@@ -1,7 +1,4 @@
 deployment: { name: injector }
-cluster: {}
-tls: { secret: {} }
-registration: {}
 webhooks:
   databases.example.com:
     plugins:

@@ -7,9 +7,6 @@ deployment:
   name: etcd-guard
 
 metrics: { port: 9090 }
-cluster: {}
-tls: { secret: {} }
-registration: {}
 
 webhooks:
   etcd.gatewright.dev:

@@ -43,8 +43,8 @@ const descriptions: Readonly<Record<string, string>> = {
   cluster:
     "The cluster connection, for plugins that read or write objects. " +
     "An empty map tries KUBECONFIG, then the Pod's service account, then ~/.kube/config. " +
-    "Default: inCluster if deployment is set and tls is not; otherwise no connection, and startup fails if a plugin " +
-    "needs one.",
+    "Default: with deployment, and tls.secret or tls.certManager, inCluster if registration, tls.secret or events " +
+    "needs it; otherwise no connection, and startup fails if a plugin needs one.",
   "cluster.kubeconfig":
     "Path to a kubeconfig, relative to this file. Default: KUBECONFIG, then the Pod's service account, then " +
     "~/.kube/config.",
@@ -69,8 +69,9 @@ const descriptions: Readonly<Record<string, string>> = {
     "Requires `@gatewright/opentelemetry`, which is included in the image.",
   registration:
     "The server creates its webhook configurations once all replicas are ready, reverts drift, and deletes them on " +
-    "uninstall. Use {} for the defaults. Default: on if deployment is set and tls is not; otherwise off, so use " +
-    "gatewright register.",
+    "uninstall. Use {} for the defaults, or false to register manually, such as with gatewright register. " +
+    "Default: {} with deployment, and tls.secret or tls.certManager; otherwise off, and gatewright manifests asks " +
+    "you to choose.",
   "registration.name":
     "Name of both webhook configurations. The API server calls mutating webhooks in the order of these names. " +
     "Default: the deployment's name.",
@@ -85,7 +86,7 @@ const descriptions: Readonly<Record<string, string>> = {
     "A URL that the API server calls instead of a Service: https://host:port, without a path. Default: the Service.",
   deployment:
     "Settings for gatewright manifests. The server uses only name and namespace. " +
-    "Without tls, this key also turns on tls.secret, cluster and registration. Default: see the nested keys.",
+    "This key also changes the defaults of tls, cluster and registration. Default: see the nested keys.",
   "deployment.name": "Name of the Deployment, the Service and the other objects. Must be unique in the cluster.",
   "deployment.namespace":
     "Namespace of the objects, which the webhooks don't review. Plain manifests include the Namespace only if it " +

@@ -65,7 +65,7 @@ describe("the tests of plugins in the documentation", () => {
   it("include the configuration and the commands of a plugin that calls a service", async () => {
     const page = await readFile("docs/calling-a-service.md", "utf8");
     const [, config = ""] = /```yaml\n(.*?)```/s.exec(page) ?? [];
-    await writeFile(join(folder, "gatewright.yaml"), `tls: { secret: {} }\ncluster: {}\n${config}`);
+    await writeFile(join(folder, "gatewright.yaml"), config);
     const spec = { containers: [{ name: "a", image: "nginx:1.29" }] };
     const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec };
     await mkdir(join(folder, "k8s"));

@@ -1,8 +1,5 @@
 # The pages of the alerts show the PrometheusRule of this configuration.
 metrics: { port: 9090 }
-tls: { secret: {} }
-cluster: {}
-registration: {}
 deployment:
   image: registry.example.com/gatewright:1
   serviceMonitor: { enabled: true }

@@ -62,7 +62,7 @@ export async function checkWorkload(
   const message =
     `automatic registration requires the server to run in a Deployment, but ${reason}: ` +
     "set deployment.name to the Deployment that runs this server and update the RBAC rules, " +
-    "or turn off automatic registration and register the webhooks yourself";
+    "or register the webhooks yourself: set registration: false in a configuration file, or omit the option in serve()";
   throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "/registration", message }]);
 }
 

@@ -3,13 +3,17 @@ import { isRecord } from "@gatewright/core/k8s";
 import type { ConfigFile } from "./schema.ts";
 
 /**
- * If a configuration has `deployment` but no `tls`, adds the defaults for running in a cluster: a self-managed
- * certificate, an in-cluster connection and registration. Returns other values unchanged.
+ * Adds the defaults for running in a cluster to a configuration that has `deployment`: a self-managed certificate,
+ * automatic registration, and an in-cluster connection if a setting needs one. Returns other values unchanged.
  */
 export function withDeploymentDefaults(value: unknown): unknown {
-  if (!isRecord(value) || value["deployment"] === undefined || value["tls"] !== undefined) return value;
+  if (!isRecord(value) || value["deployment"] === undefined) return value;
+  const { tls = { secret: {} }, registration = {}, events } = value;
+  // Certificate files often belong to a hand-written registration, and a development certificate to a laptop.
+  if (!isRecord(tls) || (tls["secret"] ?? tls["certManager"]) === undefined) return value;
+  const needsCluster = registration !== false || tls["secret"] !== undefined || events === true;
   // Default to `inCluster`, or a server started on a laptop would write to whichever cluster the kubeconfig selects.
-  return { cluster: { inCluster: true }, registration: {}, ...value, tls: { secret: {} } };
+  return { ...(needsCluster && { cluster: { inCluster: true } }), ...value, tls, registration };
 }
 
 /** Finds settings that contradict each other, or that need another setting. */
@@ -21,11 +25,11 @@ export function* findContradictions(file: ConfigFile, conversions: readonly unkn
   if (cluster === undefined) {
     const message = "needs a cluster: add cluster: {} to the file";
     if (tls?.secret !== undefined) yield createIssue("/tls/secret", message);
-    if (registration !== undefined) yield createIssue("/registration", message);
+    if (registration) yield createIssue("/registration", message);
   } else if (cluster.inCluster === true && (cluster.kubeconfig ?? cluster.context) !== undefined) {
     yield createIssue("/cluster/inCluster", "cannot be true if kubeconfig or context is set");
   }
-  if (registration?.url !== undefined && registration.service !== undefined) {
+  if (registration && registration.url !== undefined && registration.service !== undefined) {
     yield createIssue("/registration/service", "cannot be set together with url");
   }
 }

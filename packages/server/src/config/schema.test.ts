@@ -76,7 +76,7 @@ const published: object = JSON.parse(await readFile(new URL("../../gatewright.sc
 describe("gatewright.schema.json", () => {
   // Label selectors are the same as in Kubernetes.
   const properties = [...propertiesOf(published)].filter(({ pointer }) => !pointer.includes("Selector/match"));
-  const ajv = new Ajv({ allErrors: true, strict: true, strictRequired: false });
+  const ajv = new Ajv({ allErrors: true, strict: true, strictRequired: false, allowUnionTypes: true });
   ajv.addVocabulary(["errorMessage"]).addFormat("date", /^\d{4}-(0[1-9]|1[0-2])-([0-2]\d|3[01])$/);
 
   it("has a key for each option of createServer that is plain data", () => {

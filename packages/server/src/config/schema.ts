@@ -108,7 +108,11 @@ const tls = {
 } as const;
 
 const registration = {
-  ...optional,
+  ...closed,
+  // With `anyOf`, a typo in the map would also be reported as "must be false".
+  type: ["object", "boolean"],
+  not: { const: true },
+  errorMessage: "must be a map, such as {}, for automatic registration, or false for manual registration",
   properties: {
     name,
     service: {
@@ -198,5 +202,10 @@ export const configFileSchema = {
   },
 } as const;
 
+/** Applies the schema's `not` keyword, which `ConfigInput` ignores. */
+type WithoutTrueRegistration<File> = {
+  [Key in keyof File]: Key extends "registration" ? Exclude<File[Key], true> : File[Key];
+};
+
 /** The content of a valid Gatewright configuration file, as parsed from YAML. */
-export type ConfigFile = ConfigInput<typeof configFileSchema>;
+export type ConfigFile = WithoutTrueRegistration<ConfigInput<typeof configFileSchema>>;

@@ -53,7 +53,7 @@ export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webho
   const options: Omit<ServerOptions, "webhooks"> = shared;
   if (tls !== undefined) options.tls = toCertificateOptions({ ...file, tls }, folder);
   if (cluster !== undefined) options.cluster = toClusterSource(cluster, folder, file);
-  if (registration !== undefined) options.registration = toRegistrationProvider(file);
+  if (registration) options.registration = toRegistrationProvider(file);
   return { ...options, webhooks };
 }
 
@@ -101,7 +101,7 @@ export function getCertificateSettings(file: ConfigFile): FileCertificate | unde
   const { secret } = file.tls ?? {};
   if (secret === undefined) return undefined;
   const { port: _port, ...service } = getService(file);
-  const url = file.registration?.url;
+  const { url } = file.registration || {};
   // If the API server calls a URL, the certificate must be valid for its host, without the brackets of an IPv6 address.
   const hosts = url === undefined || !URL.canParse(url) ? [] : [new URL(url).hostname.replace(/^\[|\]$/g, "")];
   return { secret: { name: secret.name ?? `${service.name}-tls` }, service, hosts };
@@ -126,13 +126,14 @@ export function toClusterSource(
 
 /** Returns the Kubernetes Service through which the API server calls the webhooks. */
 function getService({ registration, deployment }: ConfigFile): ServiceReference {
-  const { name = deployment?.name ?? DEFAULT_NAME, port = 443 } = registration?.service ?? {};
-  const namespace = registration?.service?.namespace ?? deployment?.namespace;
+  const { service = {} } = registration || {};
+  const { name = deployment?.name ?? DEFAULT_NAME, namespace = deployment?.namespace, port = 443 } = service;
   return { name, port, ...(namespace !== undefined && { namespace }) };
 }
 
 export function getRegistrationSettings(file: ConfigFile): FileRegistration {
-  const { registration = {}, deployment, tls } = file;
+  const { deployment, tls } = file;
+  const registration = file.registration || {};
   // The Deployment's name is also that of the cert-manager Certificate, and the default for the webhook configurations.
   const name = deployment?.name ?? DEFAULT_NAME;
   const namespace = deployment?.namespace;

@@ -4,7 +4,7 @@ import noLatestTag from "@gatewright/policies/no-latest-tag";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { type Config, defineConfig } from "./define-config.ts";
+import { type Config, defineConfig, getDeclaration } from "./define-config.ts";
 
 const webhooks = { "pods.example.com": { plugins: [noLatestTag()] } };
 
@@ -30,11 +30,51 @@ describe("defineConfig(config)", () => {
     expect(started).to.deep.equal(["no-latest-tag"]);
   });
 
-  it("adds a certificate, a cluster and the registration only with deployment and without tls", () => {
-    const getKeys = (config: Partial<Config>) => Object.keys(defineConfig({ webhooks, ...config }));
-    expect(getKeys({ deployment: {} })).to.have.members(["webhooks", "tls", "cluster", "registration"]);
-    expect(getKeys({})).to.have.members(["webhooks"]);
-    expect(getKeys({ deployment: {}, tls: { development: {} } })).to.have.members(["webhooks", "tls"]);
+  const certManager = { issuerRef: { name: "ca" } };
+  const files = { cert: "tls.crt", key: "tls.key" };
+  const defaults: [config: Partial<Config>, options: string][] = [
+    [{}, ""],
+    [{ registration: false }, ""],
+    [{ tls: { certManager } }, "tls"],
+    [{ deployment: {} }, "cluster registration tls"],
+    [{ deployment: {}, tls: { secret: {} } }, "cluster registration tls"],
+    [{ deployment: {}, tls: { certManager } }, "cluster registration tls"],
+    [{ deployment: {}, tls: { certManager }, cluster: {} }, "cluster registration tls"],
+    [{ deployment: {}, registration: false }, "cluster tls"],
+    [{ deployment: {}, registration: false, tls: { certManager } }, "tls"],
+    [{ deployment: {}, registration: false, tls: { certManager }, events: true }, "cluster events tls"],
+    [{ deployment: {}, registration: false, tls: { files } }, "tls"],
+    [{ deployment: {}, tls: {} }, "tls"],
+    [{ deployment: {}, tls: { development: {} }, cluster: {} }, "cluster tls"],
+    [{ deployment: {}, tls: { files }, cluster: {} }, "cluster tls"],
+  ];
+  for (const [config, options] of defaults) {
+    it(`returns the options [${options}] for ${JSON.stringify(config)}`, () => {
+      const { webhooks: _, ...others } = defineConfig({ webhooks, ...config });
+      expect(Object.keys(others).toSorted().join(" ")).to.equal(options);
+    });
+  }
+
+  it("connects only with a Pod's service account by default, so that a laptop writes nothing", () => {
+    for (const tls of [{ secret: {} }, { certManager }]) {
+      const { file } = getDeclaration(defineConfig({ webhooks, deployment: {}, tls })) ?? {};
+      expect(file?.cluster).to.deep.equal({ inCluster: true });
+    }
+  });
+
+  it("rejects registration: true, and names the valid values", () => {
+    // @ts-expect-error The compiler rejects it too.
+    expect(() => defineConfig({ webhooks, deployment: {}, registration: true })).to.throw(
+      /\/registration: .*\{\}.*false/,
+    );
+  });
+
+  it("reports only the typo in a registration's settings", () => {
+    const config = { webhooks, deployment: {}, registration: { nmae: "a" } };
+    expect(() => defineConfig(config as never))
+      .to.throw('unknown key "nmae"')
+      .with.property("issues")
+      .that.has.length(1);
   });
 
   it("is imported without commander, yaml and the Kubernetes client", () => {

@@ -53,8 +53,9 @@ const functionsSchema = {
  * Validates a configuration and returns options for `serve` or `createServer`, without opening any connections. Make
  * the result the default export of `gatewright.config.ts` to use it with the `gatewright` CLI.
  *
- * If `deployment` is set and `tls` isn't, the server stores its certificate in a Secret, authenticates with its Pod's
- * service account, and registers its webhooks. `inspector` requires `@gatewright/inspector`.
+ * With `deployment`, the server by default stores its certificate in a Secret, authenticates with its Pod's service
+ * account, and registers its webhooks. `registration: false` selects manual registration. With `tls.files` or a
+ * development certificate, none of these defaults apply. `inspector` requires `@gatewright/inspector`.
  *
  * @throws ConfigurationError listing all issues, each with a JSON pointer. The server checks the plugins when it
  * starts.

@@ -13,11 +13,10 @@ export interface ServerNames {
     networkPolicy?: { enabled?: boolean } | null;
   } | null;
   inspector?: { port?: number } | null;
-  registration?: {
-    name?: string;
-    service?: { name?: string; namespace?: string; port?: number };
-    url?: string;
-  } | null;
+  registration?:
+    | { name?: string; service?: { name?: string; namespace?: string; port?: number }; url?: string }
+    | false
+    | null;
   tls?: { secret?: { name?: string } | null; certManager?: object | null } | null;
   webhooks?: object | null;
 }

@@ -68,7 +68,7 @@ The certificate is valid for calls to ${host} until ${notAfter.toISOString().sli
 
 /** Returns the host at which kube-apiserver calls the webhooks, such as `gatewright.gatewright-system.svc`. */
 function getWebhookHost(file: ServerNames, options: CreateClientOptions): string {
-  const { service, url } = file.registration ?? {};
+  const { service, url } = file.registration || {};
   if (url !== undefined && URL.canParse(url)) return new URL(url).host;
   const server = getServerIdentity(file);
   const name = service?.name ?? server.name;

@@ -40,7 +40,7 @@ export function addCertificateOptions(command: Command): Command {
 export function selectCertificate(options: CertificateOptions, file: ServerNames): CertificateTarget {
   const server = getServerIdentity(file);
   const namespace = options.namespace ?? server.namespace;
-  const { service, url } = file.registration ?? {};
+  const { service, url } = file.registration || {};
   const serviceName = options.service ?? service?.name ?? server.name;
   const defaultSecret = file.tls?.certManager ? getCertificateSecretName(server.name) : `${serviceName}-tls`;
   return {

@@ -11,7 +11,9 @@ import { runGatewright } from "../run-gatewright.ts";
 const TEST_FOLDER = fileURLToPath(new URL("../../.cache/", import.meta.url));
 
 const WEBHOOKS = '\nwebhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } }\n';
-const TLS = "tls: { files: { cert: /etc/files/tls.crt, key: /etc/files/tls.key } }\n";
+const FILES = "tls: { files: { cert: /etc/files/tls.crt, key: /etc/files/tls.key } }\n";
+const TLS = `${FILES}registration: false\n`;
+const CERT_MANAGER = "tls: { certManager: { issuerRef: { name: ca } } }\n";
 const VOLUMES = "volumes: [{ secret: files, path: /etc/files }]";
 
 describe("validation in gatewright manifests", () => {
@@ -109,6 +111,54 @@ deployment: { image: a/b:1 }
 ${WEBHOOKS}`);
     // The port is that of the webhooks, and also that of the Service.
     expect(getPointers(err)).to.deep.equal(["/metrics/port", "/metrics/port", "/tls", "/cluster/context"]);
+  });
+
+  describe("registration", () => {
+    const deployment = `deployment: { image: a/b:1, ${VOLUMES} }`;
+    const runCommand = async (...args: string[]) => {
+      const terminal = createTestTerminal({ cwd });
+      await runGatewright([...args, "-c", "gatewright.yaml"], terminal);
+      return terminal.err();
+    };
+
+    for (const [name, text] of Object.entries({
+      "with tls.files": FILES + deployment,
+      "without deployment": "tls: { secret: {} }\ncluster: {}",
+      "with cert-manager and without deployment": CERT_MANAGER,
+    })) {
+      it(`must be set ${name}, and doctor agrees if there is a deployment`, async () => {
+        const { code, out, err } = await run(text + WEBHOOKS, "--image", "a/b:1");
+        expect([code, out, getPointers(err)]).to.deep.equal([2, "", ["/registration"]]);
+        expect(err).to.include("registration: {}").and.include("registration: false");
+        expect((await runCommand("doctor")).includes("/registration")).to.equal(text.includes("deployment"));
+        expect(await runCommand("register", "--dry-run")).not.to.include("/registration");
+        expect(await runCommand("unregister", "--kubeconfig", "missing")).not.to.include("/registration");
+        expect(await run(`registration: false\n${text}${WEBHOOKS}`, "--image", "a/b:1")).to.include({ code: 0 });
+      });
+    }
+
+    it("is automatic with cert-manager, which also adds its alerts", async () => {
+      const monitored = "metrics: { port: 9090 }\ndeployment: { image: a/b:1, prometheusRule: { enabled: true } }";
+      const { out } = await run(CERT_MANAGER + monitored + WEBHOOKS);
+      expect(out).to.include("validatingwebhookconfigurations").and.include("GatewrightNotRegistered");
+    });
+
+    it("is the same with tls.secret as without tls", async () => {
+      const getRoles = async (text: string) =>
+        (await run(text + deployment + WEBHOOKS)).out.split("\n---\n").filter((object) => /^rules:/m.test(object));
+      expect(await getRoles("tls: { secret: {} }\n"))
+        .to.deep.equal(await getRoles(""))
+        .and.not.to.have.length(0);
+    });
+
+    it("gives a manually registered server no token, role or egress to the API server", async () => {
+      for (const tls of [CERT_MANAGER, FILES]) {
+        const { code, out, err } = await run(`${tls}registration: false\n${deployment}${WEBHOOKS}`);
+        expect(code, err).to.equal(0);
+        expect(out).to.include("gatewright register").and.include("automountServiceAccountToken: false");
+        expect(out).not.to.match(/automountServiceAccountToken: true|kind: \w*Role|6443/);
+      }
+    });
   });
 
   it("rejects a ServiceMonitor without metrics", async () => {

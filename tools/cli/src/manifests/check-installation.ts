@@ -39,6 +39,13 @@ export function checkInstallation(
   const warn: ReportIssue = (pointer, message) => warnings.push(createIssue(pointer, message));
   checkAddresses(file, error, warn);
   checkCertificateAndFiles(file, error);
+  if (file.registration === undefined) {
+    error(
+      "/registration",
+      "is missing, so nothing would call the server: set registration: {} to let the server register its webhooks, " +
+        "or registration: false if you register them yourself",
+    );
+  }
   checkPlugins(file, error, warn);
   checkImage(image, error, warn);
   checkDeployment(file, error, warn);
@@ -56,6 +63,7 @@ function checkAddresses(
   error: ReportIssue,
   warn: ReportIssue,
 ): void {
+  const { service, url = "" } = registration || {};
   for (const [pointer, address, callers] of [
     ["/host", host, "the API server and the kubelet call"],
     ["/metrics/host", metrics?.host, "Prometheus calls"],
@@ -71,7 +79,7 @@ function checkAddresses(
   if (metrics !== undefined && metrics.port !== 0 && metrics.port === (port ?? DEFAULT_PORT)) {
     error("/metrics/port", "is already the webhook port: use 9090");
   }
-  if (metrics !== undefined && metrics.port === (registration?.service?.port ?? DEFAULT_SERVICE_PORT)) {
+  if (metrics !== undefined && metrics.port === (service?.port ?? DEFAULT_SERVICE_PORT)) {
     error("/metrics/port", "is already the Service's port for the webhooks: use 9090");
   }
   for (const [pointer, portNumber] of [
@@ -84,7 +92,7 @@ function checkAddresses(
       "must be above 1023, because some container runtimes allow lower ports only for root. The Service always uses port 443",
     );
   }
-  const hostname = URL.parse(registration?.url ?? "")?.hostname;
+  const hostname = URL.parse(url)?.hostname;
   if (hostname !== undefined && isLoopback(hostname)) {
     error(
       "/registration/url",
@@ -146,7 +154,7 @@ function checkCertificateAndFiles({ tls, cluster, registration, deployment }: Co
   if (cluster?.kubeconfig === undefined && cluster?.context !== undefined) {
     error("/cluster/context", "a pod uses its service account instead of a kubeconfig: set cluster: {}");
   }
-  if (registration !== undefined && files !== undefined && files.ca === undefined) {
+  if (registration && files !== undefined && files.ca === undefined) {
     error("/tls/files", "registration needs the CA of the certificate: also set ca");
   }
 }
@@ -269,7 +277,7 @@ function checkEnv({ deployment = {} }: ConfigFile, error: ReportIssue): void {
 /** Checks that the webhooks are registered with the Service that the manifests create. */
 function checkService({ deployment = {}, registration }: ConfigFile, warn: ReportIssue): void {
   const { name = DEFAULT_NAME, namespace = getDefaultNamespace(name) } = deployment;
-  const { service } = registration ?? {};
+  const { service } = registration || {};
   const called = { name: service?.name ?? name, namespace: service?.namespace ?? namespace };
   if (called.name !== name || called.namespace !== namespace) {
     warn(

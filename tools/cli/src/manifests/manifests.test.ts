@@ -186,6 +186,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     await folder.write(`${name}.ts`, plugin);
     const config = `tls: { secret: {} }
 cluster: {}
+registration: false
 ${settings}
 webhooks:
   pods.example.com:
@@ -251,7 +252,7 @@ webhooks:
   it("warns if a plugin has a URL that the server cannot reach", async () => {
     const [local, remote] = ["http://localhost:3000/x", "https://scanner.security.svc"];
     expect((await generateForPlugin({ urls: [local] })).warnings).to.match(
-      /^gatewright\.yaml:8:9: .*\/config: warning: in a cluster, http:\/\/localhost:3000\/x is the server's own pod/,
+      /^gatewright\.yaml:9:9: .*\/config: warning: in a cluster, http:\/\/localhost:3000\/x is the server's own pod/,
     );
     expect((await generateForPlugin({ declaresConnects: false, urls: [remote] })).warnings).to.include(
       "the NetworkPolicy blocks calls to https://scanner.security.svc: add connects to the plugin",

@@ -88,10 +88,10 @@ function listFeaturePermissions(
   if (secretName !== undefined) {
     add(FEATURE_REASONS.certificate, namespace, certificatePolicyRules({ secret: { name: secretName } }));
     // The rules for the registration include these cluster rules.
-    if (file.registration === undefined) add(FEATURE_REASONS.certificate, undefined, certificateClusterPolicyRules());
+    if (!file.registration) add(FEATURE_REASONS.certificate, undefined, certificateClusterPolicyRules());
   }
   if (file.events === true) add(FEATURE_REASONS.events, undefined, EVENT_RULES);
-  if (file.registration !== undefined) {
+  if (file.registration) {
     const { conversions } = description;
     const needed = registrationPolicyRules({ ...registration, deployment: { name }, conversions });
     for (const rule of needed.cluster) {

@@ -210,7 +210,7 @@ export async function createInstallation(
     shutdownSeconds: gracePeriodSeconds + drainSeconds,
     issuerRef: issuerRef && { kind: "Issuer", group: "cert-manager.io", ...issuerRef },
     webhookNames: Object.keys(file.webhooks).toSorted().join("|"),
-    isSelfRegistering: file.registration !== undefined,
+    isSelfRegistering: Boolean(file.registration),
     ...(await planPermissions(inspected, description, deployment)),
   };
 }

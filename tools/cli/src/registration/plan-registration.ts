@@ -60,7 +60,7 @@ export async function planRegistration(
   }
   const { port = DEFAULT_PORT } = inspected.file;
   const { conversions } = description;
-  const plan = { settings, endpoints, conversions, port, isSelfRegistering: inspected.file.registration !== undefined };
+  const plan = { settings, endpoints, conversions, port, isSelfRegistering: Boolean(inspected.file.registration) };
   if (caFile === undefined) return { ...plan, ca: await resolveCaSource(inspected, settings) };
   const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
   return { ...plan, ca: { kind: "pem", pem } };

@@ -139,5 +139,5 @@ export async function readInstallationNames(
   const { name = DEFAULT_NAME, namespace = getDefaultNamespace(name) } = file.deployment ?? {};
   // Without `deployment`, match any installation: the server may run locally, in its kubeconfig's namespace.
   const installation = file.deployment == null ? undefined : `${namespace}/${name}`;
-  return { name: file.registration?.name ?? name, installation };
+  return { name: (file.registration || {}).name ?? name, installation };
 }

@@ -37,7 +37,7 @@ async function describeObsoleteObjects(
 ): Promise<string[]> {
   const problems: string[] = [];
   const registered = await listConfigurations(connection, `${namespace}/${name}`);
-  const currentName = file?.registration?.name ?? name;
+  const currentName = (file?.registration || {}).name ?? name;
   const obsolete = registered.filter(({ metadata }) => metadata?.name !== currentName);
   const current = registered.filter(({ metadata }) => metadata?.name === currentName);
   // Don't suggest deleting the old configurations until the new name is registered: they're the only protection.

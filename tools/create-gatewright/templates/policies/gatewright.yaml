@@ -1,10 +1,7 @@
 # yaml-language-server: $schema=./node_modules/@gatewright/server/gatewright.schema.json
 apiVersion: gatewright.dev/v1
 kind: Configuration
-cluster: {} # the server connects to the API server
 metrics: { port: 9090 } # for gatewright status and Prometheus
-tls: { secret: {} } # the server creates and renews its certificate in a Secret
-registration: {} # the server registers its webhooks when all replicas are ready
 deployment:
   # Must be unique in the cluster. The default namespace is the name followed by -system.
   name: my-policies-3f9a1c

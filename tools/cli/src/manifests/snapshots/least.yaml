@@ -64,7 +64,7 @@ automountServiceAccountToken: false
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: gatewright-config-0d8adac71c
+  name: gatewright-config-e926c7fbc0
   namespace: gatewright-system
   labels:
     app.kubernetes.io/name: gatewright
@@ -78,6 +78,7 @@ immutable: true
 data:
   gatewright.yaml: |
     tls: { files: { cert: /etc/gatewright/files/tls.crt, key: /etc/gatewright/files/tls.key } }
+    registration: false
     deployment:
       image: registry.example.com/gatewright:1.2.3
       volumes: [{ secret: webhook-certificate, path: /etc/gatewright/files }]
@@ -281,7 +282,7 @@ spec:
       volumes:
         - name: config
           configMap:
-            name: gatewright-config-0d8adac71c
+            name: gatewright-config-e926c7fbc0
         - name: files-0
           secret:
             secretName: webhook-certificate
