@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection } from "@gatewright/core";
+import { createCa, createCertificate } from "@gatewright/core/tls";
 import { connectCluster } from "@gatewright/kubernetes";
 import { requireBinary, requireSigningTools } from "@gatewright/test-helpers";
 import { waitUntil } from "@gatewright/testing/control-plane";
@@ -28,9 +29,6 @@ const folder = mkdtempSync(join(tmpdir(), "gatewright-cluster-"));
 /** The configuration file of docs/configuration.md, with six plugins. */
 const configuration = parse(`
 metrics: { port: 9090 }
-cluster: {}
-tls: { secret: {} }
-registration: {}
 deployment: { image: "${image}" }
 webhooks:
   pods.example.com:
@@ -436,6 +434,26 @@ describe("Gatewright in a cluster", function () {
     await run("gatewright certs rotate");
     // The command only writes the Secret, from which the server then updates the caBundle.
     await waitUntil(async () => !(await readCaBundle()).includes(oldCa), { what: "a caBundle without the old CA" });
+  });
+
+  step("switches to cert-manager and back", async () => {
+    await installCrd("cert-manager.io/v1", "Certificate");
+    // A hand-made Secret stands in for cert-manager.
+    const files = await createCertificate(await createCa(90), [`gatewright.${namespace}.svc`], 90);
+    for (const name of ["tls.crt", "tls.key", "ca.crt"]) writeFileSync(join(folder, name), files[name] ?? "");
+    await run(`kubectl create secret generic gatewright-issued --namespace ${namespace} \
+      --from-file tls.crt --from-file tls.key --from-file ca.crt`);
+    await applyManifests((config) => {
+      config.tls = { certManager: { issuerRef: { name: "ca" } } };
+    });
+    await run(`kubectl rollout status deployment/gatewright --namespace ${namespace} --timeout 180s`);
+    // Keep writing until the old replicas have closed their connections.
+    await delay(30_000);
+    await run(`kubectl delete secret gatewright-tls --namespace ${namespace}`);
+    await install();
+    await run(`
+      kubectl delete secret gatewright-issued --namespace ${namespace}
+      kubectl delete -f Certificate.yaml`);
   });
 
   step("keeps converting a custom resource during CA rotation and after gatewright unregister", async () => {
