@@ -117,7 +117,8 @@ describe("the self-test of a new server", () => {
     expect(body).to.include("plugin hangs failed the self-test");
   });
 
-  it("fails in a rollout if the server already needs most of its container's memory", async () => {
+  it("fails in a rollout if the server already needs most of its container's memory (Linux only)", async function () {
+    if (process.platform !== "linux") this.skip();
     const { constrainedMemory } = process;
     try {
       process.constrainedMemory = () => 20 * 2 ** 20;
