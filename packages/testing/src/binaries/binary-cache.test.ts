@@ -1,5 +1,4 @@
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { hostname } from "node:os";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
@@ -63,10 +62,21 @@ describe("cacheBinaries({ name, version, binaries, create, log, env })", () => {
     expectOnly([]);
   });
 
-  it("removes temporary files left behind by a machine crash", async () => {
-    const left = `.${basename(target)}-${hostname()}-1`;
-    mkdirSync(join(dirname(target), left, "bin"), { recursive: true });
-    await cache();
-    expectOnly([basename(target)]);
+  it("lets concurrent calls finish on macOS, which has no lock", async () => {
+    const platform = Object.getOwnPropertyDescriptor(process, "platform") ?? {};
+    Object.defineProperty(process, "platform", { value: "darwin" });
+    try {
+      // Each call starts and finishes while the previous one is still creating its binaries.
+      const createAfter = (other: () => Promise<string>) => async (workspace: string) => {
+        await other();
+        return createBoth(workspace);
+      };
+      const created = await cache(createAfter(() => cache(createAfter(cache))));
+      expect(creations).to.equal(3);
+      expect(readdirSync(created)).to.have.members(["a", "b"]);
+      expectOnly([basename(created)]);
+    } finally {
+      Object.defineProperty(process, "platform", platform);
+    }
   });
 });

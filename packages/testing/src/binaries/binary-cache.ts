@@ -1,8 +1,8 @@
 import { createHash, randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { mkdir, readdir, rename, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, rename, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
-import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { findMissingBinaries } from "./executables.ts";
@@ -32,7 +32,7 @@ export interface CachedBinaries {
 /**
  * Returns a directory in the user's cache that contains the given binaries.
  * If they are missing, creates them first.
- * If several processes need the binaries, only one process creates them, and the others wait.
+ * If several processes need the binaries on Linux, only one process creates them, and the others wait.
  *
  * @returns the absolute path of the directory `gatewright/<name>/<version>-<os>-<arch>` in the cache
  * @internal
@@ -46,22 +46,18 @@ export async function cacheBinaries(options: CachedBinaries): Promise<string> {
 
   await mkdir(parent, { recursive: true });
   const lock = await acquireLock(folder, () => log(`Waiting for another process to create ${folder}`));
-  // Include the host, because the lock doesn't cover other machines that share the cache, whose workspaces must stay.
-  const prefix = `.${basename(folder)}-${hostname()}-`;
-  const workspace = join(parent, `${prefix}${randomUUID()}`);
+  const workspace = join(parent, `.${basename(folder)}-${randomUUID()}`);
   const guard = killOnParentExit(workspace);
   try {
     // Check again, because another process may have created the binaries while this one waited for the lock.
     if (await isComplete()) return folder;
-    // Remove workspaces that a machine crash left behind, before their guard could clean up.
-    const stale = (await readdir(parent)).filter((name) => name.startsWith(prefix));
-    for (const name of stale) await rm(join(parent, name), { recursive: true, force: true });
     await mkdir(workspace);
     const created = await create(workspace, guard);
     const missing = await findMissingBinaries(created, binaries);
     if (missing.length > 0) throw new Error(`${missing.join(", ")} was not created`);
     // If someone deleted a binary from the cache, remove the incomplete directory so that the rename can succeed.
-    if (!(await isComplete())) await rm(folder, { recursive: true, force: true });
+    // Check that it exists first, or this could remove the one that another process is just moving into place.
+    if (existsSync(folder) && !(await isComplete())) await rm(folder, { recursive: true, force: true });
     // Without a lock, another process may have filled the cache first, which is just as good.
     await rename(created, folder).catch(async (error: unknown) => {
       if (!(await isComplete())) throw error;
