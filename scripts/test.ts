@@ -71,6 +71,12 @@ const groups = {
   others: () => toFolderJobs(testFiles.filter(isOther), { skip: lacksControlPlane() }),
 };
 
+const unknown = process.argv.slice(2).find((argument) => argument !== "--timings" && !Object.hasOwn(groups, argument));
+if (unknown !== undefined) {
+  console.error(`Unknown argument "${unknown}". The groups are: ${Object.keys(groups).join(", ")}`);
+  console.error("To run a single file, use: npx mocha FILE");
+  process.exit(2);
+}
 const { values: flags, positionals } = parseArgs({ allowPositionals: true, options: { timings: { type: "boolean" } } });
 const chosenGroups = positionals as (keyof typeof groups)[];
 
