@@ -12,6 +12,13 @@ describeWithGit(
       const generated = git("grep", "--files-with-matches", "^// Generated from .* Do not edit", "--", "*.ts");
       expect(git("ls-files", ":(attr:linguist-generated)*.ts")).to.have.members(generated);
     });
+
+    it("keeps LF in a clone with core.autocrlf, which Git for Windows sets", () => {
+      for (const file of ["scripts/test.ts", "README.md", ".ci/run", ".gitignore"]) {
+        const lines = git("-c", "core.autocrlf=true", "cat-file", "--filters", `HEAD:${file}`);
+        expect(lines.join(), file).not.to.include("\r");
+      }
+    });
   },
   { needsClone: true },
 );
