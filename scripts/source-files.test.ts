@@ -1,3 +1,5 @@
+import { spawnSync } from "node:child_process";
+import { describeWithGit } from "@gatewright/test-helpers/git";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { listSourceFiles, listUnignoredFiles } from "./source-files.ts";
@@ -9,3 +11,14 @@ describe("listUnignoredFiles()", () => {
     expect(files.filter((file) => /(?:^|\/)(?:node_modules|dist|\.git)\//.test(file))).to.deep.equal([]);
   });
 });
+
+describeWithGit(
+  ".gitignore",
+  () => {
+    it("ignores Finder's .DS_Store", () => {
+      const args = ["-c", "core.excludesFile=/dev/null", "check-ignore", "examples/recipes/src/.DS_Store"];
+      expect(spawnSync("git", args).status).to.equal(0);
+    });
+  },
+  { needsClone: true },
+);

@@ -1,6 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { names, readRecipeFile } from "./recipes.ts";
+import { listRecipes, names, readRecipeFile } from "./recipes.ts";
 
 describe("recipes", () => {
   for (const name of names) {
@@ -14,4 +17,16 @@ describe("recipes", () => {
       expect(readRecipeFile(`${name}.test.ts`)).to.contain("PluginTester.run(");
     });
   }
+});
+
+describe("listRecipes(path)", () => {
+  it("ignores hidden files, such as Finder's .DS_Store", () => {
+    const folder = mkdtempSync(join(tmpdir(), "gatewright-recipes-"));
+    try {
+      for (const file of [".DS_Store", "a.ts", "a.test.ts"]) writeFileSync(join(folder, file), "");
+      expect(listRecipes(folder)).to.deep.equal(["a"]);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
 });

@@ -2,8 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 
 const folder = new URL("../src/", import.meta.url);
 
-/** The names of all recipes. Each recipe has the files `NAME.{ts,test.ts,example.yaml,md}`. */
-export const names = [...new Set(readdirSync(folder).map((file) => file.replace(/\..*/, "")))];
+/** Returns the names of the recipes in a folder. Each recipe has the files `NAME.{ts,test.ts,example.yaml,md}`. */
+export function listRecipes(path: string | URL): string[] {
+  const files = readdirSync(path).filter((file) => !file.startsWith("."));
+  return [...new Set(files.map((file) => file.replace(/\..*/, "")))];
+}
+
+export const names = listRecipes(folder);
 
 export function readRecipeFile(file: string): string {
   return readFileSync(new URL(file, folder), "utf8");

@@ -14,6 +14,9 @@ const TEMPLATE_FOLDERS = {
   policies: ["policies"],
 };
 
+/** macOS's Finder leaves this file in the folders that it has shown. */
+const FINDER_FILE = ".DS_Store";
+
 /** Leaves room for the random suffix in the shortest derived name, the 40 characters of the Grafana dashboard's UID. */
 const MAX_NAME_PREFIX_LENGTH = 22;
 
@@ -54,7 +57,7 @@ export function createProject(folder: string, options: ProjectOptions): void {
   for (const templateFolder of TEMPLATE_FOLDERS[template]) {
     const from = fileURLToPath(new URL(`../templates/${templateFolder}`, import.meta.url));
     for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
-      if (!entry.isFile()) continue;
+      if (!entry.isFile() || entry.name === FINDER_FILE) continue;
       const source = join(entry.parentPath, entry.name);
       // Strip the `_` prefix. It keeps npm from dropping .gitignore and reading package.json, and keeps tsc from
       // checking gatewright.config.ts, whose import only resolves in the new project.
@@ -125,8 +128,7 @@ function getCrdReplacements({ kind, resource, group }: Resource): Record<string,
 }
 
 /**
- * Checks that the folder for a new project does not exist or is empty. A folder that contains only `.git` counts as
- * empty.
+ * Checks that the folder for a new project does not exist or is empty. `.git` and `.DS_Store` don't count.
  *
  * @throws Error if the folder has files, or is a file
  */
@@ -134,7 +136,7 @@ export function assertEmptyFolder(folder: string): void {
   // Check the path that `join` writes to: "" and "missing/.." don't exist, but both name the current directory.
   const path = normalize(folder);
   const files = existsSync(path) ? readdirSync(path) : [];
-  if (files.every((name) => name === ".git")) return;
+  if (files.every((name) => name === ".git" || name === FINDER_FILE)) return;
   throw new Error(`${path} is not empty: choose a new folder`);
 }
 

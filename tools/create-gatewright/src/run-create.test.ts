@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -7,6 +8,7 @@ import {
   readFileSync,
   realpathSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +16,7 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
-import { getVersion } from "./create-project.ts";
+import { getVersion, templateNames } from "./create-project.ts";
 import { runCreate } from "./run-create.ts";
 
 describe("runCreate(args, process)", () => {
@@ -331,6 +333,31 @@ describe("runCreate(args, process)", () => {
     rmSync(file);
     expect((await run([folder])).code).to.equal(0);
   });
+
+  it("accepts a folder that contains only Finder's .DS_Store", async () => {
+    mkdirSync(folder);
+    writeFileSync(join(folder, ".DS_Store"), "");
+    expect(await run([folder])).to.include({ code: 0, err: "" });
+  });
+
+  it("doesn't copy a .DS_Store from the templates", async () => {
+    // Use a copy of the package, because other tests read the templates at the same time.
+    const copy = join(root, "package");
+    for (const name of ["package.json", "src", "templates"]) {
+      cpSync(new URL(`../${name}`, import.meta.url), join(copy, name), { recursive: true });
+    }
+    symlinkSync(join(import.meta.dirname, "../node_modules"), join(copy, "node_modules"));
+    writeFileSync(join(copy, "templates/validate/plugins/.DS_Store"), "");
+    execFileSync(process.execPath, [join(copy, "src/main.ts"), folder]);
+    expect(readdirSync(join(folder, "plugins"))).to.have.members(["require-team.ts", "require-team.test.ts"]);
+  });
+
+  for (const template of templateNames) {
+    it(`tells Git to ignore .DS_Store with --template ${template}`, async () => {
+      await run([folder, "--template", template]);
+      expect(read(".gitignore").split("\n")).to.include(".DS_Store");
+    });
+  }
 
   for (const path of ["", "missing/..", "missing/../."]) {
     it(`doesn't overwrite the current project for the folder "${path}"`, async () => {
