@@ -23,10 +23,11 @@ function EmptyState({ plugins }: { plugins: readonly string[] }) {
   return (
     <div class="empty">
       <h2>No requests yet</h2>
-      <p>Send a request to the API server, in another terminal:</p>
+      <p>
+        Send a request to the API server, in another terminal. The first line is only for <code>gatewright dev</code>:
+      </p>
       <pre tabIndex={0}>
-        {`# For the API server of gatewright dev:
-export KUBECONFIG=.gatewright/kubeconfig
+        {`export KUBECONFIG=.gatewright/kubeconfig
 
 kubectl create namespace team-a
 kubectl run web --image=nginx --namespace=team-a`}

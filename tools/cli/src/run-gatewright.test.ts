@@ -29,6 +29,12 @@ describe("gatewright", () => {
     expect(lines.filter((line) => line.length > 100)).to.deep.equal([]);
   });
 
+  it("describes examples without shell comments, which zsh would run", async () => {
+    expect((await run("review", "--help")).out)
+      .to.include("cluster:\n    gatewright review --snapshot cluster.yaml\n    gatewright review k8s/")
+      .and.not.include("#");
+  });
+
   it("suggests the equivalent of an unknown command", async () => {
     expect(await run("scan", "-c", "a.yaml")).to.deep.equal({
       code: 2,

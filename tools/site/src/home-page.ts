@@ -8,19 +8,19 @@ const labeledManifest = unlabeledManifest.replace("metadata:\n", "metadata:\n  l
 
 const state: State = { ...initialState, manifest: unlabeledManifest, policies: {}, runsCode: true };
 
-const STEPS: [comment: string, changes: Partial<State>][] = [
-  ["Create a Deployment without the label", {}],
-  ["Add the label", { manifest: labeledManifest }],
-  ["Clear the label", { existing: labeledManifest, manifest: labeledManifest.replace("alice", '""') }],
+const STEPS: [file: string, changes: Partial<State>][] = [
+  ["without-label.yaml", {}],
+  ["with-label.yaml", { manifest: labeledManifest }],
+  ["empty-label.yaml", { existing: labeledManifest, manifest: labeledManifest.replace("alice", '""') }],
 ];
 
 /** Returns the home page with the plugin, its results, and a link that opens the plugin in the playground. */
 export async function addExample(page: Page, review: ReviewFunction): Promise<Page> {
   const lines: string[] = [];
-  for (const [comment, changes] of STEPS) {
+  for (const [file, changes] of STEPS) {
     const { issues, objects } = await review({ ...state, ...changes });
     if (issues[0]) throw new Error(`The example of the first page fails: ${issues[0].message}`);
-    lines.push(`# ${comment}`, "$ kubectl apply -f manifest.yaml");
+    lines.push(`$ kubectl apply -f ${file}`);
     lines.push(...objects.flatMap(({ output }) => output));
   }
   const example = `${toBlock("ts", state.code)}\n\n${toBlock("console", lines.join("\n"))}`;

@@ -105,8 +105,8 @@ async function startWithTour({ port }: Arguments): Promise<Demo> {
       const path = `${quote(dirname(binaries.kubectl))}:"$PATH"`;
       console.log(`
 Try it yourself:  export KUBECONFIG=${quote(plane.kubeconfig)} PATH=${path}
-                  kubectl run mine --image=nginx:1.29 --output=yaml | grep runAs   # a plugin changes the Pod
-                  kubectl delete namespace team-a --as=bob                         # a plugin denies the request
+                  kubectl run mine --image=nginx:1.29 --output=yaml | grep runAs
+                  kubectl delete namespace team-a --as=bob
 Each review:      ${getInspectorUrl()}
 The code:         examples/server/src/main.ts
 Press Ctrl-C to stop.`);

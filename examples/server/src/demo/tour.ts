@@ -15,17 +15,19 @@ const MAX_LINE_WIDTH = 120;
 const DENIAL_PREFIX = /^.*? (?:denied the request|is forbidden): /;
 
 export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<void> {
-  // Only the first command of a section has a label.
+  // Only the first line of a section has a label.
   let label = "";
   const beginSection = (plugin: string) => {
     label = plugin;
     console.log("");
   };
-  const show = async (command: string, comment?: string) => {
-    const args = command.split(" ");
-    const commandLine = `$ kubectl ${args.map(quote).join(" ")}${comment ? `  # ${comment}` : ""}`;
-    console.log(styleText("bold", label.padEnd(LABEL_WIDTH)) + commandLine);
+  const print = (line: string) => {
+    console.log(styleText("bold", label.padEnd(LABEL_WIDTH)) + line);
     label = "";
+  };
+  const show = async (command: string) => {
+    const args = command.split(" ");
+    print(`$ kubectl ${args.map(quote).join(" ")}`);
     const { exitCode, stdout, stderr } = await plane.kubectl(args);
     const output = `${stdout}${stderr}`.trim().replace(DENIAL_PREFIX, "denied: ");
     for (const line of wrap(output)) {
@@ -53,7 +55,8 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
     timeoutMs: 120_000,
   });
   beginSection("namespace-quota");
-  await show("create configmap first --namespace=team-a --as=alice", "one besides kube-root-ca.crt");
+  print("The quota allows one ConfigMap besides kube-root-ca.crt:");
+  await show("create configmap first --namespace=team-a --as=alice");
   await show("create configmap second --namespace=team-a --as=alice");
 
   beginSection("etcd-leader-guard");
@@ -62,7 +65,8 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   const [follower, nextLeader] = members.filter(({ isLeader }) => !isLeader);
   if (!leader || !follower || !nextLeader) throw new Error("etcd needs a leader and two followers for the tour");
   await show(`delete pod ${leader.name} --namespace=etcd`);
-  await show(`delete pod ${follower.name} --namespace=etcd`, "a follower; its StatefulSet replaces it");
+  print("A follower can be deleted, and its StatefulSet replaces it:");
+  await show(`delete pod ${follower.name} --namespace=etcd`);
   const transferUrl = `${leader.clientUrl}/v3/maintenance/transfer-leadership`;
   const transfer = `curl ${transferUrl} -d '{"targetID":"${nextLeader.id}"}'`;
   console.log(`\nWithout etcdctl, this command makes ${nextLeader.name} the leader:\n  ${transfer}`);

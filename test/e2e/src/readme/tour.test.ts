@@ -65,9 +65,7 @@ describe("npm start", () => {
   });
 
   it("suggests a command whose object is changed, and a command that is denied", async () => {
-    const [changed = "", denied = ""] = find(/Try it yourself:.*\n((?: +kubectl .*\n)+)/)
-      .split("\n")
-      .map((line) => line.replace(/#.*/, ""));
+    const [changed = "", denied = ""] = find(/Try it yourself:.*\n((?: +kubectl .*\n)+)/).split("\n");
     expect(await sh(changed)).to.include("runAsNonRoot: true");
     expect(await sh(denied)).to.include("denied the request");
   });

@@ -92,11 +92,12 @@ function getCommandPath(command: Command): string {
   return `${parent}${command.name()}`;
 }
 
-/** Appends an Examples section to a command's help, with each description as a shell comment above its command line. */
+/** Appends an Examples section to a command's help, with each description above its command line. */
 export function addExamples(
   command: Command,
   examples: readonly (readonly [line: string, description: string])[],
 ): Command {
-  const lines = examples.map(([line, description]) => `  # ${description}\n  ${line}`);
+  // Descriptions aren't shell comments, because those invite pasting, and macOS's zsh would run them.
+  const lines = examples.map(([line, description]) => `  ${description}:\n${line.replaceAll(/^/gm, "    ")}`);
   return command.addHelpText("after", `\nExamples:\n${lines.join("\n")}`);
 }

@@ -53,7 +53,7 @@ export function doctorCommand(terminal: Terminal): Command {
     ["helm template my-chart | gatewright doctor -", "a chart, before you install it"],
     [
       "gatewright doctor manifests/ --severity error --skip GWD605",
-      "in CI: fail only for errors, and ignore one finding",
+      "in CI, fail only for errors, and ignore one finding",
     ],
     ["gatewright doctor -c gatewright.yaml", "the webhooks of a Gatewright configuration file"],
   ]);

@@ -92,7 +92,7 @@ export function reviewCommand(terminal: Terminal): Command {
       "what a specific user may apply",
     ],
     [
-      "gatewright review --snapshot cluster.yaml\n  gatewright review k8s/ --objects cluster.yaml",
+      "gatewright review --snapshot cluster.yaml\ngatewright review k8s/ --objects cluster.yaml",
       "with plugins that read the cluster",
     ],
     [
