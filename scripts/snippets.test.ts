@@ -41,7 +41,7 @@ describe("findCommands", () => {
       "status`, not `kubectl get deployment gatewright -o yaml`.",
       `${fence}sh`,
       "helm template a |",
-      "  gatewright doctor - # a comment",
+      "  gatewright doctor -",
       "A=1 npm run dev",
       fence,
       `${fence}console`,

@@ -73,14 +73,12 @@ const LINE_CONTINUATION = /(?:\\|(?<=\|))\n/g;
 /** Matches the prompt of a console, `$ `, or the start of a YAML list item or workflow step, such as `- run: `. */
 const COMMAND_PREFIX = /^ *(?:\$ |(?:- )?run: |- )?/;
 
-const SHELL_COMMENT = /(?:^| )#.*/;
-
-/** Returns the command lines of a Markdown text that call Gatewright or an npm script, without comments. */
+/** Returns the command lines of a Markdown text that call Gatewright or an npm script. */
 export function findCommands(markdown: string): { command: string; isInline: boolean }[] {
   const lines = findSnippets("", markdown)
     .filter(({ language }) => !["ts", "json"].includes(language))
     .flatMap(({ code }) => code.replaceAll(LINE_CONTINUATION, " ").split("\n"))
-    .map((line) => line.replace(COMMAND_PREFIX, "").replace(SHELL_COMMENT, ""));
+    .map((line) => line.replace(COMMAND_PREFIX, ""));
   const prose = markdown.replaceAll(/^ *```[^]*?^ *```/gm, "");
   const inlineCode = [...prose.matchAll(/`([^`]+)`/g)].map(([, span = ""]) => span);
   const normalize = (text: string) => text.replaceAll(/\s+/g, " ").trim();

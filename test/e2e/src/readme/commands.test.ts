@@ -16,13 +16,13 @@ const blocks = [...readme.matchAll(/```(?:sh|console)\n(.*?)```/gs)].map(([, blo
 /** Returns the code block of the README that contains a text. */
 const getBlock = (text: string) => blocks.find((block) => block.includes(text)) ?? expect.fail(`README.md: no ${text}`);
 
-/** Returns the line of a code block that contains a text, without its prompt and its comment. */
+/** Returns the line of a code block that contains a text, without its prompt. */
 const getCommand = (text: string) =>
   (
     getBlock(text)
       .split("\n")
       .find((line) => line.includes(text)) ?? ""
-  ).replaceAll(/^\$ | +# .*/g, "");
+  ).replace(/^\$ /, "");
 
 const toOneLine = (text: string) => text.replaceAll(/\s+/g, " ").trim();
 
