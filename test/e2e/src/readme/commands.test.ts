@@ -245,7 +245,7 @@ describe("the commands of README.md", () => {
     await sh(`echo '${JSON.stringify(configuration)}' | kubectl create -f -`);
     const create = "kubectl create configmap a --dry-run=server";
     await until(async () => (await sh(create)).output.includes("connection refused"), "an error");
-    const unregistered = await sh(getCommand("gatewright unregister"));
+    const unregistered = await sh(/`([^`\n]*gatewright unregister)`/.exec(readme)?.[1] ?? "false");
     expect(unregistered.code, unregistered.output).to.equal(0);
     await until(async () => (await sh(create)).code === 0, "the end of the webhook");
   });
