@@ -11,5 +11,5 @@ PluginTester.run(plugin, {
     { request: namespace({ name: "shop-production" }), message },
     { request: namespace({ generateName: "test-" }), message },
   ],
-  acceptedBypasses: { "no pair": "The rule reads only the name, which is immutable." },
+  acceptedFindings: { "no pair": "The rule reads only the name, which is immutable." },
 });

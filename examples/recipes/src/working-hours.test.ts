@@ -62,7 +62,7 @@ describe("on a Friday in summer, at 16:00 in Berlin", () => {
         message,
       },
     ],
-    acceptedBypasses: { "status metadata.annotations": "only controllers may write the status" },
+    acceptedFindings: { "status metadata.annotations": "only controllers may write the status" },
     rejectsConfig: [{ config: { timeZone: "UTC", fromHour: 22 }, message: /greater than fromHour/ }],
   });
 });

@@ -255,9 +255,9 @@ for (const [name, plugin] of Object.entries({ limits, owner, priority, label }))
   const cases = recorded.flatMap((review) => evaluate(review)).filter((testCase) => testCase.plugin === name);
   const suite: Record<string, object[]> = {};
   for (const { list, testCase } of cases) (suite[list] ??= []).push(testCase);
-  const acceptedBypasses = {
+  const acceptedFindings = {
     limits: { eviction: "The plugin only provides a denied DELETE to copy." },
     owner: { "no pair": "The plugin denies every new object." },
   }[name];
-  PluginTester.run(`copied test cases of ${name}`, plugin as never, { ...suite, acceptedBypasses } as never);
+  PluginTester.run(`copied test cases of ${name}`, plugin as never, { ...suite, acceptedFindings } as never);
 }

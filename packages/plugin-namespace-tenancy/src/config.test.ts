@@ -11,7 +11,7 @@ PluginTester.run("namespace-tenancy: configuration", namespaceTenancy, {
       message: 'namespace "default" is closed to all but administrators: it has no owner',
     },
   ],
-  acceptedBypasses: { "no pair": "A closed namespace denies every object." },
+  acceptedFindings: { "no pair": "A closed namespace denies every object." },
   rejectsConfig: [
     {
       config: { administrators: ["system:serviceaccounts:ops"] },

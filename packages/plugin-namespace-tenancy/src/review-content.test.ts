@@ -149,7 +149,7 @@ const server = "system:serviceaccount:gatewright-system:gatewright";
 
 PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy, {
   cluster,
-  acceptedBypasses: {
+  acceptedFindings: {
     "no CRD rolebindings.example.com": "The plugin reads only the name of a custom resource.",
     "no CRD leases.example.com": "The plugin reads only the name of a custom resource.",
   },

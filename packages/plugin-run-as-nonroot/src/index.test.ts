@@ -38,7 +38,7 @@ const denies = (
 ) => ({ name, request: creates(pod(own, containers)), field: `spec.${field}`, message });
 
 PluginTester.run("run-as-nonroot", plugin, {
-  acceptedBypasses: {
+  acceptedFindings: {
     "override securityContext.runAsNonRoot": "In a container with a nonzero uid, runAsNonRoot: true is no conflict.",
   },
   patches: [

@@ -84,7 +84,7 @@ describe("PluginTester.run(plugin, { cluster })", () => {
       },
       { request: creates(configMap("else")), message: /no such/, reason: "NotFound" },
     ],
-    acceptedBypasses: { "no pair": "A frozen namespace denies every object." },
+    acceptedFindings: { "no pair": "A frozen namespace denies every object." },
     rejectsConfig: [{ config: { label: "" }, message: "must not be empty", pointer: "/label" }],
   });
 });

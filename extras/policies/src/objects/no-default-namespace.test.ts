@@ -19,7 +19,7 @@ const hook = (events: string) => ({ ...pod(), metadata: { name: "migrate", annot
 const endpoints = { apiVersion: "v1", kind: "Endpoints", metadata: { name: "kubernetes" } };
 
 PluginTester.run(plugin, {
-  acceptedBypasses: {
+  acceptedFindings: {
     "update metadata.annotations.helm.sh/hook": "The policy only prevents accidental creations.",
     "status metadata.annotations": "The policy only prevents accidental creations.",
   },

@@ -30,7 +30,7 @@ export interface Attempt {
 
 /** A bypass of a plugin, or an object for which the plugin throws. */
 export interface Finding {
-  /** The key in `acceptedBypasses`, such as `update spec.type`. */
+  /** The key in `acceptedFindings`, such as `update spec.type`. */
   readonly key: string;
   /** The error that the plugin threw, with its source location. Findings with the same error are reported once. */
   readonly error?: string;

@@ -346,7 +346,7 @@ describe("PluginTester: a URL in a custom resource", () => {
 });
 
 describe("PluginTester: a denied element beside an allowed one", () => {
-  // A failure suggests an `acceptedBypasses` entry. For this kind of bypass, its key is `position <field>`.
+  // A failure suggests an `acceptedFindings` entry. For this kind of bypass, its key is `position <field>`.
   const isFound = async (rule: Rule) => (await testRule(rule)).failure.includes('{ "position ');
   const hasNo = (text: string | RegExp) => (object: object) => !has(text)(object);
   const addresses = (address: string) => service({ externalIPs: [address] });

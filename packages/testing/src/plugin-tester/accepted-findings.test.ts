@@ -29,14 +29,14 @@ const patching = { denies: [], patches: [{ request, object() {} }] };
 
 async function getFailures(definition: object, suite: PluginSuite, keys: readonly string[] = []): Promise<string> {
   const plugin: Any = definePlugin({ name: "rule", ...validating(denyHostPID), ...definition } as never);
-  const acceptedBypasses = Object.fromEntries(keys.map((key) => [key, "It's intended."]));
-  const results = await runSuite(plugin, { allows, denies, acceptedBypasses, ...suite });
+  const acceptedFindings = Object.fromEntries(keys.map((key) => [key, "It's intended."]));
+  const results = await runSuite(plugin, { allows, denies, acceptedFindings, ...suite });
   return Object.values(results)
     .flatMap((error) => error?.message ?? [])
     .join("\n");
 }
 
-describe("PluginTester: acceptedBypasses", () => {
+describe("PluginTester: acceptedFindings", () => {
   const timers: NodeJS.Timeout[] = [];
   after(() => timers.forEach(clearInterval));
 
@@ -64,7 +64,7 @@ describe("PluginTester: acceptedBypasses", () => {
       const keys = names.split(", ");
       for (const key of keys) {
         const others = keys.filter((other) => other !== key);
-        expect(await getFailures(definition, suite, others)).to.include(`acceptedBypasses: { "${key}": `);
+        expect(await getFailures(definition, suite, others)).to.include(`acceptedFindings: { "${key}": `);
       }
       expect(await getFailures(definition, suite, keys)).to.equal("");
     });

@@ -9,7 +9,7 @@ import { getErrorMessage } from "./error-message.ts";
 
 /** A reason why a test case fails, with the actual and the expected value. */
 export interface Problem {
-  /** The key in `acceptedBypasses`. An invalid case or an unexpected result has none. */
+  /** The key in `acceptedFindings`. An invalid case or an unexpected result has none. */
   key?: string;
   message: string;
   /** Shown with `expected` as a diff. */

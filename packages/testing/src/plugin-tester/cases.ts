@@ -151,9 +151,9 @@ export interface PluginSuite<Config = unknown> {
    * entry fails the suite if it matches no finding or gives no reason.
    * @default none
    * @example
-   * acceptedBypasses: { "update spec.type": "Only administrators can update Services." }
+   * acceptedFindings: { "update spec.type": "Only administrators can update Services." }
    */
-  acceptedBypasses?: Readonly<Record<string, string>>;
+  acceptedFindings?: Readonly<Record<string, string>>;
 }
 
 /** A test case with a request, and the name of its list, such as `denies`. */
@@ -198,7 +198,7 @@ const SUITE_KEYS = [
   "patches",
   "errors",
   "rejectsConfig",
-  "acceptedBypasses",
+  "acceptedFindings",
 ];
 
 /**

@@ -33,13 +33,13 @@ const createSuite = (allowed: object, denied: object, more: PluginSuite = {}): P
 async function check(plugin: Any, suite: PluginSuite): Promise<string> {
   const { result, notes } = await collectNotes(() => runSuite(plugin, suite as never));
   const results = Object.entries(result);
-  expect(results.filter(([name, error]) => error && !/^variants: |acceptedBypasses/.test(name))).to.deep.equal([]);
+  expect(results.filter(([name, error]) => error && !/^variants: |acceptedFindings/.test(name))).to.deep.equal([]);
   const failures = results.flatMap(([, error]) => error?.message ?? []);
   return [...failures, ...notes.filter((note) => note.includes("the edit and admin roles"))].join("\n");
 }
 
 const listKeys = async (plugin: Any, suite: PluginSuite) =>
-  [...(await check(plugin, suite)).matchAll(/acceptedBypasses: \{ "([^"]+)"/g)].map(([, key]) => key);
+  [...(await check(plugin, suite)).matchAll(/acceptedFindings: \{ "([^"]+)"/g)].map(([, key]) => key);
 
 const service = (name: string, spec: object = {}, metadata: object = {}) => ({
   apiVersion: "v1",
@@ -332,12 +332,12 @@ describe("PluginTester: bypasses", () => {
       expect(await check(volumes, suite)).to.equal("");
     });
 
-    it("suggests both allows and acceptedBypasses for a list position bypass", async () => {
+    it("suggests both allows and acceptedFindings for a list position bypass", async () => {
       const message = await check(first, createImageSuite());
       expect(message).to.include("If the rule is only for one position or one element, add this object to allows.");
-      const [, line = ""] = /acceptedBypasses: (.*)/.exec(message) ?? [];
-      const acceptedBypasses = JSON.parse(line.replace("<your reason>", "The first container is the application."));
-      expect(await check(first, { ...createImageSuite(), acceptedBypasses })).to.equal("");
+      const [, line = ""] = /acceptedFindings: (.*)/.exec(message) ?? [];
+      const acceptedFindings = JSON.parse(line.replace("<your reason>", "The first container is the application."));
+      expect(await check(first, { ...createImageSuite(), acceptedFindings })).to.equal("");
       const [, object = ""] = /<<< '(.*)'/.exec(message) ?? [];
       expect(await check(first, createImageSuite(creates(JSON.parse(object))))).to.equal("");
     });
@@ -420,9 +420,9 @@ describe("PluginTester: bypasses", () => {
         if (oldObject?.metadata.labels?.protected) deny("no");
       });
       const guarded = pod({}, {}, { labels: { protected: "true" } });
-      const acceptedBypasses = { "unprotect metadata.labels.protected": "The label only prevents accidents." };
+      const acceptedFindings = { "unprotect metadata.labels.protected": "The label only prevents accidents." };
       const listWith = (...allows: AdmissionRequest[]) =>
-        listKeys(plugin, { allows, acceptedBypasses, denies: [{ request: deletes(guarded), message: "no" }] });
+        listKeys(plugin, { allows, acceptedFindings, denies: [{ request: deletes(guarded), message: "no" }] });
       expect(await listWith(evicts(guarded))).to.deep.equal([]);
       expect(await listWith(evicts(pod({}, {}, { name: "other" })))).to.deep.equal(["eviction"]);
       expect(await listWith(evicts(pod()), deletes(pod()))).to.deep.equal(["eviction"]);
@@ -577,14 +577,14 @@ describe("PluginTester: bypasses", () => {
   });
 
   it("accepts a finding only with its key and a reason", async () => {
-    const accept = (acceptedBypasses: Record<string, string>) =>
-      check(noLoadBalancers, { ...services, acceptedBypasses });
+    const accept = (acceptedFindings: Record<string, string>) =>
+      check(noLoadBalancers, { ...services, acceptedFindings });
     expect(await accept({ "update spec.type": "Only admins can update Services." })).to.equal("");
     for (const reason of ["", "…", "<your reason>"]) {
       expect(await accept({ "update spec.type": reason })).to.include("has no reason");
     }
     expect(await accept({ "update spec.typ": "A reason." })).to.include(
-      'acceptedBypasses["update spec.typ"] matches no finding. Remove it, or use one of these keys: "update spec.type"',
+      'acceptedFindings["update spec.typ"] matches no finding. Remove it, or use one of these keys: "update spec.type"',
     );
     expect(await accept({ "update spec.type": "A reason.", "missing spec": "A reason." })).to.include(
       "matches no finding",

@@ -8,9 +8,9 @@ import { creates, updates } from "../admission/requests.ts";
 describe("PluginTester: the ReplicaSets of a Deployment", () => {
   const deployment = workload("Deployment", "web");
   const getFailure = async (hook: object, request = creates(deployment), suite: object = {}) => {
-    const acceptedBypasses = { "no allowed case": "One case is enough." };
+    const acceptedFindings = { "no allowed case": "One case is enough." };
     const patches = [{ request, object() {} }];
-    return (await runTester(pullPolicy(hook), { patches, acceptedBypasses, ...suite })).failure;
+    return (await runTester(pullPolicy(hook), { patches, acceptedFindings, ...suite })).failure;
   };
   const FINDING = "in a ReplicaSet that a Deployment controls";
 

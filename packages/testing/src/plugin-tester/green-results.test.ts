@@ -89,8 +89,8 @@ describe("PluginTester without a pair of an allowed and a denied object", () => 
   });
 
   it("reports the unpaired cases instead of skipping if the suite accepts them", async () => {
-    const acceptedBypasses = { "no pair": "The rule is about the user." };
-    const { failures, bypass } = await run(nodePorts("CREATE"), { allows: exempt, denies, acceptedBypasses });
+    const acceptedFindings = { "no pair": "The rule is about the user." };
+    const { failures, bypass } = await run(nodePorts("CREATE"), { allows: exempt, denies, acceptedFindings });
     expect(failures).to.equal("");
     expect(bypass).to.match(/^tried .*; no pair for 1 of 1 denied cases$/);
   });

@@ -196,6 +196,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
     expect(run(wellBehaved, { allow: [] })).to.throw(
       'unknown key "allow" in the suite; known keys: config, cluster, crdFile, webhook, allows',
     );
+    expect(run(wellBehaved, { acceptedBypasses: {} })).to.throw(/unknown key "acceptedBypasses".* acceptedFindings/);
   });
 
   it("reports a case with missing or unknown keys", async () => {

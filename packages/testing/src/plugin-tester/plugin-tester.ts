@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigInput, ConfigSchema, PluginFactory, StandardConfigSchema } from "@gatewright/core";
 import { copyJson, isEqualJson } from "../admission/json.ts";
-import { describeAcceptance, validateAcceptedBypasses } from "./accepted-findings.ts";
+import { describeAcceptance, validateAcceptedFindings } from "./accepted-findings.ts";
 import { createFailure, type Problem } from "./assertions.ts";
 import {
   assertKnownSuiteKeys,
@@ -34,7 +34,7 @@ export interface PluginTester {
    * Up to two additional tests send variants of your cases as dry runs to probe for known bypasses and unhandled
    * missing fields. If no case is a suitable starting point, the test is skipped with a hint.
    *
-   * Use `acceptedBypasses` to accept a finding from any of these checks.
+   * Use `acceptedFindings` to accept a finding from any of these checks.
    *
    * @param plugin - the factory that `definePlugin` returns, not a plugin instance
    */
@@ -103,7 +103,7 @@ class SuiteRunner {
   readonly #failedCaseLabels = new Set<string>();
   /**
    * The declared tests that haven't finished, for example because a filter excludes them. Each is identified by its
-   * function. While there are any, `#reportedKeys` is incomplete, so `acceptedBypasses` can't be checked.
+   * function. While there are any, `#reportedKeys` is incomplete, so `acceptedFindings` can't be checked.
    */
   readonly #unfinishedTests = new Set<CaseTest["run"] | typeof checkBypasses>();
 
@@ -112,7 +112,7 @@ class SuiteRunner {
     this.#factory = factory;
     this.#suite = suite;
     this.#callSite = callSite;
-    this.#accepted = suite.acceptedBypasses ?? {};
+    this.#accepted = suite.acceptedFindings ?? {};
   }
 
   declareTests(): void {
@@ -131,7 +131,7 @@ class SuiteRunner {
       });
       if (Object.keys(this.#accepted).length === 0) return;
       // Without its own group, mocha would run this test first.
-      describe("acceptedBypasses", () => this.#declareAcceptedBypassesCheck());
+      describe("acceptedFindings", () => this.#declareAcceptedFindingsCheck());
     });
   }
 
@@ -169,12 +169,12 @@ class SuiteRunner {
     return gap === undefined ? undefined : `${gap.message}. ${describeAcceptance(gap.key)}`;
   }
 
-  #declareAcceptedBypassesCheck(): void {
+  #declareAcceptedFindingsCheck(): void {
     this.#declareWithContext("has a finding and a reason for each entry", async (context) => {
       if (this.#unfinishedTests.size > 0 || this.#failedCaseLabels.size > 0) {
         return endTest(context, "another test failed or didn't run", { isSkipped: true });
       }
-      const message = validateAcceptedBypasses(this.#accepted, this.#reportedKeys).join("\n");
+      const message = validateAcceptedFindings(this.#accepted, this.#reportedKeys).join("\n");
       if (message !== "") throw createFailure(this.#title, [{ message }], this.#callSite);
     });
   }
