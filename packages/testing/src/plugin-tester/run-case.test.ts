@@ -192,6 +192,26 @@ describe("PluginTester.run(plugin, suite)", () => {
     expect(results["denies: CREATE deployments shop/a"]).to.equal(undefined);
   });
 
+  it("explains an unmatched request if on is a function of the default configuration", async () => {
+    const configurable = definePlugin({
+      name: "configurable",
+      config: {
+        type: "object",
+        additionalProperties: false,
+        properties: { services: { type: "boolean", default: true } },
+      },
+      validate: {
+        on: ({ services }) => (services ? { "v1/services": ["CREATE"] } : { "v1/secrets": ["CREATE"] }),
+        handle() {},
+      },
+    });
+    for (const settings of [{}, { config: {} }]) {
+      expect((await getOnlyFailure(configurable, { ...settings, allows: [creates(pod("a"))] })).message)
+        .to.include("none of the plugin's hooks match CREATE pods shop/a")
+        .and.include('its hooks: validate {"v1/services":["CREATE"]}');
+    }
+  });
+
   it("reports a dry run that changes the result of the next request", async () => {
     const quota = definePlugin({
       name: "quota",

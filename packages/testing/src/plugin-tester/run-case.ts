@@ -1,5 +1,5 @@
 import { type ClusterSource, ConfigurationError, GatewrightError, type Plugin } from "@gatewright/core";
-import type { DefaultExclusion } from "@gatewright/core/config";
+import { type DefaultExclusion, loadWebhooks } from "@gatewright/core/config";
 import { isDryRun, NAME_LABEL, toResourceKey } from "@gatewright/core/k8s";
 import { createPipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
@@ -39,7 +39,7 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
   } catch (error) {
     return [{ message: `the case could not run: ${getErrorMessage(error)}` }];
   }
-  const notCalled = findNotCalledProblem(factory, testCase, run);
+  const notCalled = await findNotCalledProblem(factory, testCase, run);
   // Without a call, a case that expects the plugin to act fails anyway, and its mismatches would only hide the cause.
   if (notCalled !== undefined && testCase.list !== "allows") return [notCalled];
   const unsentProblems: Problem[] = notCalled === undefined ? [] : [{ ...notCalled, key: "request not sent" }];
@@ -49,7 +49,11 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
 }
 
 /** Returns a problem if the plugin didn't receive the request, because the result then says nothing about the plugin. */
-function findNotCalledProblem(factory: AnyFactory, testCase: ListedCase, run: PluginRun): Problem | undefined {
+async function findNotCalledProblem(
+  factory: AnyFactory,
+  testCase: ListedCase,
+  run: PluginRun,
+): Promise<Problem | undefined> {
   if (run.wasCalled) return undefined;
   const excluded = run.real.skipped.find(({ field }) => field !== "rules");
   if (excluded === undefined) return explainNotCalled(factory(testCase.config), testCase, run.real.status?.message);
@@ -85,11 +89,12 @@ function findExclusionAdvice(
  *
  * @param rejection - the message of the API server, if it rejects the request without a call
  */
-function explainNotCalled(
-  { definition, config }: Plugin,
-  { request }: ListedCase,
+async function explainNotCalled(
+  plugin: Plugin,
+  { request, webhook }: ListedCase,
   rejection: string | undefined,
-): Problem {
+): Promise<Problem> {
+  const { definition } = plugin;
   if (rejection !== undefined) {
     return { message: `a match condition failed, so the plugin was not called: ${rejection}` };
   }
@@ -98,6 +103,9 @@ function explainNotCalled(
       message: "the plugin has no mutate or validate: test it with reconcile(plugin, { cluster })",
     };
   }
+  // `plugin.config` is what the suite wrote, but `on` expects the configuration with its defaults.
+  const [loaded] = await loadWebhooks({ [PLUGINS_WEBHOOK]: { ...webhook, plugins: [plugin] } });
+  const config = loaded?.plugins[0]?.config;
   const hooks = (["mutate", "validate"] as const).flatMap((phase) =>
     [definition[phase] ?? []].flat().map(({ on }) => {
       return `${phase} ${JSON.stringify(typeof on === "function" ? on(config) : on)}`;
