@@ -1,5 +1,5 @@
 import type { Kinds, Scopes } from "@gatewright/kubernetes-types";
-import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
+import type { DeepReadonly, KubernetesObject, ReadonlyKept } from "../k8s/object.ts";
 import { stripSubresource } from "../k8s/resource.ts";
 import type { SideEffects } from "../k8s/rule.ts";
 import type { Watchdog } from "../watchdog-types.ts";
@@ -94,7 +94,7 @@ export interface Cluster<Kept = Record<never, never>> {
     resource: Key | TypeHint<"First declare the resource in the plugin's reads">,
     name: string | undefined,
     options: [Extract<Key, NamespacedKey>] extends [never] ? NamespaceOption : { namespace: string | undefined },
-  ): Promise<DeepReadonly<Kept[Key]> | undefined>;
+  ): Promise<ReadonlyKept<Kept[Key]> | undefined>;
   /**
    * Returns the value that `reads` keeps for a cluster-scoped object, such as a Node, or undefined if there is none.
    */
@@ -105,7 +105,7 @@ export interface Cluster<Kept = Record<never, never>> {
         : Key
       : TypeHint<"First declare the resource in the plugin's reads">,
     name: string | undefined,
-  ): Promise<Key extends keyof Kept ? DeepReadonly<Kept[Key]> | undefined : Unchecked>;
+  ): Promise<Key extends keyof Kept ? ReadonlyKept<Kept[Key]> | undefined : Unchecked>;
   /**
    * Returns the values that `reads` keeps for all objects of a resource, in no particular order. Reads from the cache,
    * which lags by a few milliseconds, and falls back to the API server while the watch is down.
@@ -115,7 +115,7 @@ export interface Cluster<Kept = Record<never, never>> {
   list<Key extends keyof Kept>(
     resource: Key | TypeHint<"First declare the resource in the plugin's reads">,
     options?: NamespaceOption,
-  ): Promise<readonly DeepReadonly<Exclude<Kept[Key], undefined>>[]>;
+  ): Promise<readonly ReadonlyKept<Exclude<Kept[Key], undefined>>[]>;
   /**
    * Creates an object in the namespace `metadata.namespace`. With `metadata.generateName` instead of `metadata.name`,
    * the API server chooses the name. A subresource is created for the object with the name `metadata.name`.

@@ -129,3 +129,40 @@ definePlugin({
     handle: async (_, { cluster, warn }) => warn((await listNodes(cluster)).join()),
   },
 });
+
+// The result of `match` is a read-only array, whether it's the kept value or one of its fields.
+definePlugin({
+  name: "keeps-matches",
+  reads: {
+    "v1/namespaces": ({ metadata }) => metadata.name?.match(/\S+/g) ?? [],
+    "v1/configmaps": {
+      keep: ({ data }) => ({
+        words: data?.["text"]?.match(/\S+/g) ?? [],
+        lines: [/a/.exec("a")],
+        pair: ["a", "b"] as [string, string],
+      }),
+    },
+  },
+  validate: {
+    on: { "v1/pods": ["CREATE"] },
+    async handle({ namespace }, { cluster, deny }) {
+      if ((await cluster.get("v1/namespaces", namespace))?.includes("a")) deny("no");
+      for (const { words, lines, pair } of await cluster.list("v1/configmaps")) {
+        if (words.includes("a") || lines[0]?.includes("a")) deny("no");
+        same<number[]>()(words.filter((word) => word !== "a").map((word) => word.length));
+        // @ts-expect-error: results are read-only
+        words.push("a");
+        same<readonly [string, string]>()(pair);
+      }
+    },
+  },
+  reconcile: {
+    resource: "v1/namespaces",
+    handle: ({ object }) => ({ requeueAfterSeconds: object?.includes("a") ? 1 : 2 }),
+  },
+});
+
+// The fields of a generic type stay accessible.
+export const getName = <T extends Kinds["v1/nodes"]>(node: DeepReadonly<T>) => node.metadata.name;
+export const readName = async <T extends { name: string }>(cluster: Cluster<{ "v1/nodes": T }>) =>
+  (await cluster.get("v1/nodes", "a"))?.name;
