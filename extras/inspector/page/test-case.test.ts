@@ -102,7 +102,7 @@ const label = definePlugin({
     async handle({ object: { metadata, spec }, namespace }, { cluster, warn }) {
       if ((await cluster.list("v1/configmaps", { namespace })).length !== 1) throw new Error("none");
       if (spec.hostname) warn("a hostname");
-      if (spec.priorityClassName === "low") metadata.labels = { priority: "low" };
+      if (spec.priorityClassName === "low") (metadata.labels ??= {})["priority"] = "low";
     },
   },
 });

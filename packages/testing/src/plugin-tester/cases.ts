@@ -133,7 +133,7 @@ export interface PluginSuite<Config = unknown> {
   cluster?: () => ClusterConnection | Promise<ClusterConnection>;
   /**
    * A YAML or JSON file with the CustomResourceDefinitions of the cases. The tester uses their plurals, scopes and
-   * default values, and learns which fields can change.
+   * default values, learns which fields can change, and checks the versions in `on`.
    * @default the schemas of the definitions in `cluster`
    * @example
    * crdFile: new URL("../crd.yaml", import.meta.url)

@@ -1,6 +1,7 @@
 import { SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { addFinalizer, createMutator, listFindings, type Mutate, testMutator } from "../../test/mutators.ts";
 import { type Any, manifest, pod, runTester } from "../../test/naive-rules.ts";
 import { pullPolicy, setPullPolicy, WORKLOADS, workload } from "../../test/pull-policy.ts";
 import { creates, updates } from "../admission/requests.ts";
@@ -82,5 +83,49 @@ describe("PluginTester: the ReplicaSets of a Deployment", () => {
   }
   for (const [name, hook] of Object.entries(harmless)) {
     it(`passes a mutator that ${name}`, async () => expect(await getFailure(hook)).to.equal(""));
+  }
+});
+
+describe("PluginTester: the last finalizer of a terminating object", () => {
+  const on = { "v1/pods": ["CREATE", "UPDATE"], "example.com/v1/widgets": ["CREATE", "UPDATE"] };
+  const widget = manifest("example.com/v1", "Widget", {});
+
+  it("says what happens, and how to fix or accept it", async () => {
+    expect(await testMutator(createMutator(addFinalizer, on), creates(widget)))
+      .to.include('the plugin added the finalizer "example.com/cleanup"')
+      .and.include("can never be deleted. Add no finalizer if metadata.deletionTimestamp is set")
+      .and.include('acceptedFindings: { "adds a finalizer": ');
+  });
+
+  const harmful: Record<string, [Mutate, Any?]> = {
+    "handles Pods": [addFinalizer, creates({ ...pod(), metadata: { generateName: "a-" } })],
+    "is tested with an update": [addFinalizer, updates(widget, widget)],
+    "acts only for one user": [
+      (object, _context, { userInfo }) => userInfo.username === "bob" && addFinalizer(object),
+      creates(widget, { user: "bob" }),
+    ],
+    "restores a removed finalizer": [
+      (object, _context, { oldObject }) =>
+        (!oldObject || oldObject.metadata.finalizers?.includes("example.com/cleanup")) && addFinalizer(object),
+    ],
+    "adds it to objects that are older than the plugin": [
+      (object, _context, { oldObject }) =>
+        oldObject?.metadata.finalizers?.includes("example.com/cleanup") || addFinalizer(object),
+    ],
+  };
+  for (const [name, [mutate, request = creates(widget)]] of Object.entries(harmful)) {
+    it(`fails a mutator that ${name}`, async () => {
+      expect(await listFindings(mutate, request, on)).to.deep.equal(["adds a finalizer"]);
+    });
+  }
+
+  const harmless: Record<string, Mutate> = {
+    "skips terminating objects": (object) => object.metadata.deletionTimestamp || addFinalizer(object),
+    "adds it only to new objects": (object, _context, { operation }) => operation === "CREATE" && addFinalizer(object),
+  };
+  for (const [name, mutate] of Object.entries(harmless)) {
+    it(`passes a mutator that ${name}`, async () => {
+      for (const object of [pod(), widget]) expect(await listFindings(mutate, creates(object), on)).to.deep.equal([]);
+    });
   }
 });

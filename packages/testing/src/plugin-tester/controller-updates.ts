@@ -2,8 +2,8 @@ import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
 import type { Trace } from "../admission/admit.ts";
 import { withDefaults } from "../admission/defaults.ts";
-import { creates, updates } from "../admission/requests.ts";
-import { type Fields, formatPath, getAt, listChanges } from "../objects/changes.ts";
+import { creates, type RequestOptions, updates } from "../admission/requests.ts";
+import { type Fields, formatPath, getAt, listAt, listChanges } from "../objects/changes.ts";
 import { listImmutableChanges } from "../objects/fields.ts";
 import type { Problem } from "./assertions.ts";
 
@@ -22,6 +22,26 @@ const REPLICA_SET_ADVICE =
   "To keep mutating other ReplicaSets, skip those that have a Deployment in metadata.ownerReferences";
 
 const TEMPLATE_PATH = ["spec", "template"];
+const FINALIZERS_PATH = ["metadata", "finalizers"];
+const DELETION_TIMESTAMP = "2026-01-01T00:00:00Z";
+
+/** Names an object that has only `generateName`, as the API server does before it stores the object. */
+function withName(object: AdmissionObject): AdmissionObject {
+  const { generateName = "" } = object.metadata ?? {};
+  // `x7k2p` stands for the random suffix.
+  return { ...object, metadata: { name: `${generateName}x7k2p`, ...object.metadata } };
+}
+
+/** Builds the dry run of a later update to a request's object, by the same user. */
+export function toLaterUpdate(
+  { resource, namespace = "", userInfo }: AdmissionRequest,
+  oldObject: AdmissionObject,
+  object: AdmissionObject,
+  options: RequestOptions = {},
+): AdmissionRequest {
+  const target = { namespace, resource: resource.resource, dryRun: true };
+  return { ...updates(withName(oldObject), withName(object), { ...target, ...options }), userInfo };
+}
 
 /**
  * Returns update requests as Kubernetes controllers send them, keyed by a description such as "removes a finalizer".
@@ -31,16 +51,15 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
   const { operation, object, resource, subResource, namespace = "" } = request;
   const hasWholeObject = subResource === undefined && object?.kind !== undefined;
   if (!hasWholeObject || (operation !== "CREATE" && operation !== "UPDATE")) return {};
-  const { generateName = "", annotations } = object.metadata ?? {};
-  // A stored object always has a name. `x7k2p` stands for the random suffix of a generated one.
-  const stored = { ...object, metadata: { name: `${generateName}x7k2p`, ...object.metadata } };
+  const { annotations } = object.metadata ?? {};
+  const stored = withName(object);
   const withMetadata = (metadata: object) => ({
     ...object,
     metadata: { ...stored.metadata, ...metadata },
   });
   // Mark the object as terminating, because that's when the garbage collector removes finalizers. Pods are the
   // exception: the Job controller also removes finalizers from Pods that aren't being deleted.
-  const deletionFields = object.kind === "Pod" ? {} : { deletionTimestamp: "2026-01-01T00:00:00Z" };
+  const deletionFields = object.kind === "Pod" ? {} : { deletionTimestamp: DELETION_TIMESTAMP };
   const finalizers = ["example.com/finalizer"];
   const status = { observedGeneration: 2 };
   const options = {
@@ -98,6 +117,37 @@ function checkImmutable({ sent, mutated, result }: Trace, messageContext: string
       "but this field is immutable, so the API server rejects the update",
     hint: MUTATION_ADVICE,
   }));
+}
+
+/**
+ * Checks that a mutator lets an update remove the last finalizer of a terminating object.
+ *
+ * @param trace - the result of `request`
+ */
+export async function checkFinalizers(
+  send: (request: AdmissionRequest) => Promise<Trace>,
+  request: AdmissionRequest,
+  trace: Trace,
+): Promise<Problem[]> {
+  if (request.subResource !== undefined) return [];
+  // Try an object that the plugin has mutated, and one that is older than the plugin.
+  for (const object of [trace.result.object, request.object]) {
+    if (object === null) continue;
+    const last = listAt(object, FINALIZERS_PATH).at(-1) ?? "foregroundDeletion";
+    const metadata = { ...object.metadata, deletionTimestamp: DELETION_TIMESTAMP, finalizers: undefined };
+    const oldObject = {
+      ...object,
+      metadata: { ...metadata, finalizers: [last] },
+    };
+    const { result, mutated } = await send(toLaterUpdate(request, oldObject, { ...object, metadata }));
+    const [added] = listAt(mutated, FINALIZERS_PATH);
+    if (!result.allowed || added === undefined) continue;
+    const message =
+      `the plugin added the finalizer ${JSON.stringify(added)} in an update that removes the last one from a terminating object, ` +
+      "so the object can never be deleted. Add no finalizer if metadata.deletionTimestamp is set";
+    return [{ key: "adds a finalizer", message }];
+  }
+  return [];
 }
 
 /** Converts `/spec/containers/0/image` to `spec.containers.image`. */

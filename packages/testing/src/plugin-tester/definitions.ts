@@ -53,7 +53,7 @@ export function resolveResource(request: AdmissionRequest, crdFile: string | URL
 /** Caches the last file, because every case reads it several times, and a CRD bundle can have megabytes of YAML. */
 let lastParsed: { text: string; definitions: KubernetesObject[] } | undefined;
 
-function readDefinitions(crdFile: string | URL): KubernetesObject[] {
+export function readDefinitions(crdFile: string | URL): KubernetesObject[] {
   const text = readFileSync(crdFile, "utf8");
   if (lastParsed?.text === text) return lastParsed.definitions;
   const definitions = parseManifests(String(crdFile), text)

@@ -129,7 +129,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
         sideEffects: "None",
         async handle({ object, namespace }, { config, cluster }) {
           const found = await cluster.get("v1/namespaces", namespace);
-          if (isDeepStrictEqual(found, config.labels)) object.metadata.labels = {};
+          if (isDeepStrictEqual(found, config.labels)) object.metadata.labels ??= {};
         },
       },
     });

@@ -94,7 +94,7 @@ describe("PluginTester.run(plugin, suite)", () => {
   it("fails a case whose object function returns false or rejects, but not for other results", async () => {
     const labelling = definePlugin({
       name: "labelling",
-      mutate: { on: pods, handle: ({ object }) => void (object.metadata.labels = { team: "a" }) },
+      mutate: { on: pods, handle: ({ object }) => void ((object.metadata.labels ??= {})["team"] = "a") },
     });
     const checks = {
       false: () => false,

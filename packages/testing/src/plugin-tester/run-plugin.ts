@@ -10,11 +10,14 @@ import { getRejection } from "../admission/result.ts";
 import { getOwnNamespace, sendRequest, type WebhookResult } from "../admission/send-request.ts";
 import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
-import { checkReplicaSets, checkUpdates } from "./controller-updates.ts";
-import { loadDefinition } from "./definitions.ts";
+import { checkFinalizers, checkReplicaSets, checkUpdates } from "./controller-updates.ts";
+import { checkDebugContainers } from "./debug-containers.ts";
+import { loadDefinition, readDefinitions } from "./definitions.ts";
 import { getErrorMessage } from "./error-message.ts";
 import { listActiveResources, waitForLateWork } from "./open-handles.ts";
 import { PluginMonitor } from "./plugin-monitor.ts";
+import { checkReplacedFields } from "./replaced-fields.ts";
+import { checkVersions } from "./unknown-versions.ts";
 
 export type AnyFactory = (config?: unknown) => Plugin;
 
@@ -56,7 +59,7 @@ export async function runPlugin(
   testCase: ListedCase,
   { dryRunFirst, explainsMismatch = false }: RunOptions,
 ): Promise<PluginRun> {
-  const { list, request } = testCase;
+  const { list, request, crdFile } = testCase;
   const definition = await loadDefinition(testCase);
   const monitor = new PluginMonitor(factory(testCase.config));
   const { pipeline, namespaceLabels, closeCluster } = await startPipeline(monitor, testCase);
@@ -83,6 +86,14 @@ export async function runPlugin(
     if (list === "denies" || (list === "patches" && real.allowed)) {
       otherProblems.push(...(await checkUpdates(send, request, trace)));
     }
+    if (list === "patches" && real.allowed) {
+      otherProblems.push(
+        ...(await checkFinalizers(send, request, trace)),
+        ...(await checkDebugContainers(send, request)),
+        ...(await checkReplacedFields(send, request, trace)),
+      );
+    }
+    if (crdFile !== undefined) otherProblems.push(...checkVersions(pipeline, readDefinitions(crdFile)));
     if (real.errors.length === 0) {
       const mutate = async (sent: AdmissionRequest) =>
         (await sendRequest(pipeline, "mutate", sent, namespaceLabels)).object;
