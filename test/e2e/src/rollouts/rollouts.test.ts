@@ -106,7 +106,8 @@ describe(`as ${GUIDE} says, a rollout and its rollback`, () => {
     },
   };
 
-  const rows = readTable();
+  // `gitops-page.test.ts` tests the switch to cert-manager, and the cluster tests also roll it back.
+  const rows = readTable().filter(({ change }) => !change.endsWith("to cert-manager"));
 
   it("has an example for each row of the table", () => {
     expect(rows.map(({ change }) => change)).to.deep.equal(Object.keys(examples));
