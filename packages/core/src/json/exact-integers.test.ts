@@ -1,3 +1,4 @@
+import { mock } from "node:test";
 import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
@@ -51,6 +52,19 @@ describe("parseJson(text): { value, digits }", () => {
 });
 
 describe("parseJson(text): limits", () => {
+  it("hashes no number, because a user can choose integers that collide in a Map or a Set", () => {
+    const text = "[9007199254740993,-9223372036854775807,1234567890123456]";
+    const spies = [mock.method(Map.prototype, "set"), mock.method(Set.prototype, "add")];
+    try {
+      expect(roundTrip(text)).to.equal(text);
+    } finally {
+      for (const spy of spies) spy.mock.restore();
+    }
+    const keys = spies.flatMap((spy) => spy.mock.calls.map((call): unknown => call.arguments[0]));
+    expect(keys).to.include("9007199254740993");
+    expect(keys.filter((key) => typeof key === "number" || typeof key === "bigint")).to.deep.equal([]);
+  });
+
   it("leaves numbers with an exponent to JSON.parse", () => {
     expect(parseJson("[1e0000000000000000002,9007199254740993]").value).to.deep.equal([100, 9007199254740992]);
   });

@@ -1,9 +1,10 @@
 /**
  * Contains the exact digits of large integers, because JavaScript rounds such integers. For example, the key
- * `9007199254740992` has the value `"9007199254740993"`.
+ * `"9007199254740992"` has the value `"9007199254740993"`. The keys are strings, because V8 hashes numbers without a
+ * seed, so a user could choose integers that all collide.
  * @internal
  */
-export type IntegerDigits = ReadonlyMap<number, string>;
+export type IntegerDigits = ReadonlyMap<string, string>;
 
 // Cast, because TypeScript 7.0 has no types for `JSON.rawJSON`, although every supported Node.js version has it.
 const { rawJSON } = JSON as unknown as { rawJSON(text: string): object };
@@ -61,7 +62,7 @@ export function parseJson(text: string): { value: unknown; digits: IntegerDigits
     copiedUpTo = index + integer.length;
   }
   roundedText += text.slice(copiedUpTo);
-  const digits = new Map([...doublesByInteger].map(([integer, number]) => [number, integer]));
+  const digits = new Map([...doublesByInteger].map(([integer, number]) => [String(number), integer]));
   return { value: JSON.parse(roundedText), digits };
 }
 
@@ -80,7 +81,7 @@ export function restoreDigits(value: unknown, digits: IntegerDigits): void {
     // Keep the exponent that JSON.stringify and Go use from 1e21 on. The digits of 1e308 would be 60 times as long.
     if (Math.abs(member) >= 1e21) continue;
     // Use BigInt for computed values, because JSON.stringify writes 2 ** 55 (36028797018963968) as 36028797018963970.
-    const exact = rawJSON(digits.get(member) ?? BigInt(member).toString());
+    const exact = rawJSON(digits.get(String(member)) ?? BigInt(member).toString());
     Object.defineProperty(value, key, { value: exact });
   }
 }
