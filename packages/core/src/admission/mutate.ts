@@ -22,6 +22,7 @@ export async function mutate(
   scope: ReviewScope,
   digits: IntegerDigits,
 ): Promise<readonly PluginResult[]> {
+  freezeExceptObject(received);
   const plugins: LoadedPlugin[] = [];
   for (const plugin of matched) plugins.push(...splitByAlwaysApply(plugin, "mutate", received));
   let request = received;
@@ -44,7 +45,16 @@ export async function mutate(
   return plugins.map((plugin) => results.get(plugin) as PluginResult);
 }
 
-/** Runs one mutator on its own copy of the object. Returns the changed object, or the given one if it fails. */
+/** Prepares a request for `runMutator`. Its object needn't be frozen, because mutators only get copies of it. */
+export function freezeExceptObject(request: AdmissionRequest): void {
+  deepFreeze({ ...request, object: null });
+}
+
+/**
+ * Runs one mutator on its own copy of the object. Returns the changed object, or the given one if it fails.
+ *
+ * @param request - its other fields must already be frozen
+ */
 export async function runMutator(
   plugin: LoadedPlugin,
   request: AdmissionRequest,
@@ -53,9 +63,7 @@ export async function runMutator(
 ): Promise<{ result: PluginResult; object: AdmissionRequest["object"] }> {
   const { object: original } = request;
   const copy = clone(original);
-  // Freeze all of the request except the copy, which is the only thing that the mutator may change.
-  const frozenFields = deepFreeze({ ...request, object: null });
-  const result = await runHandler(plugin, "mutate", Object.freeze({ ...frozenFields, object: copy }), scope);
+  const result = await runHandler(plugin, "mutate", Object.freeze({ ...request, object: copy }), scope);
   if (original === null || copy === null) return { result, object: null };
   try {
     // Freeze the copy of a failed mutator too, because the mutator may still be running.

@@ -6,7 +6,7 @@ import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { mutatesNewPods, needsLabels, willReceivePods } from "../webhook/template-mutators.ts";
 import { callMutatingWebhooks } from "./admission-order.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
-import { runMutator } from "./mutate.ts";
+import { freezeExceptObject, runMutator } from "./mutate.ts";
 import type { PluginResult } from "./plugin-result.ts";
 import type { ReviewScope } from "./review-scope.ts";
 import { validate } from "./validate.ts";
@@ -58,6 +58,7 @@ async function reviewPod(
   request: AdmissionRequest,
   scope: ReviewScope,
 ): Promise<{ results: readonly PluginResult[]; affectedBy: ReadonlySet<LoadedWebhook> }> {
+  freezeExceptObject(request);
   const affectedBy = new Set<LoadedWebhook>();
   let rejectionResults: PluginResult[] = [];
   const { mutated, isRejected } = await callMutatingWebhooks(

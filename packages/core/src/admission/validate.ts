@@ -49,7 +49,7 @@ async function validateUnenforced(
       if (isTemplate) return { ...result, warnings: [], changes: [], isTemplateUnchecked: true };
       return { ...result, denials: [], warnings: [], changes: [], error: undefined };
     }
-    dryRunRequest.object = object;
+    if (object !== request.object) dryRunRequest.object = deepFreeze(object);
   }
-  return runHandler(plugin, "validate", deepFreeze(dryRunRequest), scope);
+  return runHandler(plugin, "validate", Object.freeze(dryRunRequest), scope);
 }
