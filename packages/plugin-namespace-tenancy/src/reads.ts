@@ -18,6 +18,9 @@ export const APPROVAL_RULE = {
   verbs: ["approve"],
 } as const;
 
+/** Tenants can make the message about a namespace's finalizers over 1 MB long. */
+const MAX_MESSAGE_LENGTH = 1024;
+
 /** The cached fields of each object. Other annotations and labels are dropped, because users can make them huge. */
 export const reads = {
   "v1/namespaces": ({ metadata, status }: DeepReadonly<Kinds["v1/namespaces"]>) => {
@@ -25,6 +28,7 @@ export const reads = {
     const tenancyAnnotations = Object.entries(annotations ?? {}).filter(
       ([key]) => key === OWNERS || key === MEMBERS || key === CREATOR,
     );
+    const { message = "" } = status?.conditions?.find(({ type }) => type === "NamespaceFinalizersRemaining") ?? {};
     return {
       metadata: {
         name,
@@ -34,9 +38,9 @@ export const reads = {
         annotations: Object.fromEntries(tenancyAnnotations),
       },
       isTerminating: metadata.deletionTimestamp !== undefined,
-      // The namespace controller's message about the finalizers that block the deletion.
-      remainingFinalizers:
-        status?.conditions?.find(({ type }) => type === "NamespaceFinalizersRemaining")?.message ?? "",
+      // The namespace controller's message about the finalizers that block the deletion. Like any message about other
+      // finalizers than ours, an empty one keeps the tenants' access.
+      remainingFinalizers: message.length > MAX_MESSAGE_LENGTH ? "" : message,
     };
   },
   // Cache only the managed RoleBindings, which users can't write. Others can be very large.

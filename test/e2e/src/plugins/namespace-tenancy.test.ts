@@ -76,6 +76,23 @@ describe("namespace-tenancy", () => {
     expect((await tenancy.request("alice", configMaps(name))).status).to.equal(403);
   });
 
+  it("keeps the tenants' access if the message about remaining finalizers is too long to cache", async () => {
+    const name = "many-finalizers";
+    await tenancy.createNamespace("alice", { name });
+    const finalizers = Array.from({ length: 100 }, (_, index) => `example.com/held-${index}`);
+    await create(configMaps(name), { metadata: { name: "held", finalizers } });
+    await tenancy.request("alice", `${NAMESPACES}/${name}`, { method: "DELETE" });
+    await waitUntil(async () => (await tenancy.plane.request(`${NAMESPACES}/${name}`)).text.includes("held-99 in 1"), {
+      what: "the remaining finalizers",
+    });
+    // Give the server time to remove the access of alice.
+    await setTimeout(1_000);
+    const removal = { method: "PATCH", body: { metadata: { finalizers: null } } };
+    const removed = await tenancy.request("alice", `${configMaps(name)}/held`, removal);
+    expect(removed.status, removed.text).to.equal(200);
+    await untilStatus(`${NAMESPACES}/${name}`, 404);
+  });
+
   it("lets an administrator finalize a stuck namespace with a body that has only its name", async () => {
     const name = "stuck";
     const path = `${NAMESPACES}/${name}`;
