@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { KubernetesObject } from "@gatewright/core";
+import { toCompactObject } from "@gatewright/core/k8s";
 import type { RecordedChange } from "./recorded-review.ts";
 import { replaceAll } from "./replace-all.ts";
 
@@ -247,15 +248,6 @@ export function withoutPublicFields(cached: unknown): unknown {
   const secret = Object(cached) as Partial<KubernetesObject>;
   if (secret.apiVersion !== "v1" || secret.kind !== "Secret") return cached;
   return { ...secret, apiVersion: undefined, kind: undefined, type: undefined, metadata: secret.metadata?.annotations };
-}
-
-/** Like `Object.fromEntries`, which would allocate 12 KB for each `{"1023":0}`, as if it were an array. */
-function toCompactObject(entries: readonly [string, unknown][]): object {
-  if (!entries.some(([key]) => NUMERIC_KEY.test(key))) return Object.fromEntries(entries);
-  const members = entries.map(([key]) => `${JSON.stringify(key)}:null`);
-  const object = JSON.parse(`{${members.join()}}`) as Record<string, unknown>;
-  for (const [key, value] of entries) object[key] = value;
-  return object;
 }
 
 function toLookupKey(text: string): string {

@@ -1,6 +1,7 @@
 /** The API server's own rules, as functions: resources, webhook rules, label selectors, Pod templates and objects. */
 
 export { applyPatch } from "../admission/apply-patch.ts";
+export { toCompactObject } from "../json/clone.ts";
 export { isEqualData, isRecord } from "../json/values.ts";
 export {
   getPlural,

@@ -27,11 +27,20 @@ export function clone(value: unknown): unknown {
 }
 
 export function copyShallow(object: Container): Container {
-  if (!hasNumericKey(object)) return { ...object };
-  // A spread would allocate 12 KB for each `{"1023":0}`, as if it were an array, so a request of 1 MB could exhaust the
-  // heap. `JSON.parse` creates such keys compactly.
-  const members = Object.keys(object).map((key) => `${JSON.stringify(key)}:null`);
-  return Object.assign(JSON.parse(`{${members.join()}}`) as Container, object);
+  return hasNumericKey(object) ? toCompactObject(Object.entries(object)) : { ...object };
+}
+
+/**
+ * Works like `Object.fromEntries`. That function and a spread allocate 12 KB for each `{"1023":0}`, as if it were an
+ * array, so a request of 1 MB could exhaust the heap. `JSON.parse` creates such keys compactly.
+ * @internal
+ */
+export function toCompactObject<T>(entries: readonly (readonly [string, T])[]): Record<string, T> {
+  if (!entries.some(([key]) => isDigit(key.charCodeAt(0)))) return Object.fromEntries(entries);
+  const members = entries.map(([key]) => `${JSON.stringify(key)}:null`);
+  const object = JSON.parse(`{${members.join()}}`) as Record<string, T>;
+  for (const [key, value] of entries) object[key] = value;
+  return object;
 }
 
 /** Checks only the first key, because JavaScript lists numeric keys before all others. */

@@ -1,3 +1,4 @@
+import { toCompactObject } from "@gatewright/core/k8s";
 import { type Alias, isAlias, isMap, isScalar, isSeq, type Node, type Scalar, type YAMLMap } from "yaml";
 import { ManifestError, TEMPLATE_HINT } from "./manifest-error.ts";
 import type { ParsedDocument } from "./parse-document.ts";
@@ -45,7 +46,7 @@ class Decoder {
   decode(node: unknown): unknown {
     this.#countNode();
     if (isAlias(node)) return this.#expandAlias(node, (target) => this.decode(target));
-    if (isMap(node)) return Object.fromEntries(this.#addEntries(new Map(), node));
+    if (isMap(node)) return toCompactObject([...this.#addEntries(new Map(), node)]);
     if (isSeq(node)) return node.items.map((item) => this.decode(item));
     const value = isScalar(node) ? resolveScalar(node) : null;
     if (Number.isNaN(value)) throw this.#createError("this number cannot be represented in JSON", node);

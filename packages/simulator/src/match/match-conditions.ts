@@ -1,5 +1,5 @@
 import type { AdmissionRequest } from "@gatewright/core";
-import { isRecord } from "@gatewright/core/k8s";
+import { isRecord, toCompactObject } from "@gatewright/core/k8s";
 import { Environment } from "@marcbachmann/cel-js";
 import type { ParsedCondition } from "./interceptors.ts";
 
@@ -154,5 +154,5 @@ function toCel(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(toCel);
   if (!isRecord(value)) return value;
   const entries = Object.entries(value).filter(([, member]) => member !== undefined);
-  return Object.fromEntries(entries.map(([key, member]) => [key, toCel(member)]));
+  return toCompactObject(entries.map(([key, member]) => [key, toCel(member)]));
 }

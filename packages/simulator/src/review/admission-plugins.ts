@@ -1,5 +1,5 @@
 /** Simulates the API server's built-in admission plugins that mutate new objects. */
-import type { KubernetesObject } from "@gatewright/core";
+import { clone, type KubernetesObject } from "@gatewright/core";
 import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
 import { asRecords, type Fields, getContainers } from "./fields.ts";
 
@@ -59,7 +59,7 @@ function setDefaultClass(spec: Fields, field: string, classes: readonly Fields[]
 function applyServiceAccount(spec: Fields, account: Fields = {}): void {
   if ((spec["automountServiceAccountToken"] ?? account["automountServiceAccountToken"]) !== false) mountToken(spec);
   const secrets = asArray(account["imagePullSecrets"]);
-  if (secrets.length > 0) spec["imagePullSecrets"] ??= structuredClone(secrets);
+  if (secrets.length > 0) spec["imagePullSecrets"] ??= clone(secrets);
 }
 
 function addDefaultTolerations(spec: Fields): void {
@@ -103,7 +103,7 @@ function setPriority(spec: Fields, classes: readonly Fields[]): void {
 export function mountTokenAgain(object: KubernetesObject): KubernetesObject {
   const isPod = object.apiVersion === "v1" && object.kind === "Pod";
   if (!isPod || findTokenVolume(asObject(object.spec)) === undefined) return object;
-  const pod = structuredClone(object);
+  const pod = clone(object);
   mountToken(asObject(pod.spec));
   return pod;
 }

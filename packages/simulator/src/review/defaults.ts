@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "@gatewright/core";
+import { clone, type KubernetesObject } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isRecord, NAME_LABEL, setPodOnlyDefaults } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { type ListObjects, runAdmissionPlugins } from "./admission-plugins.ts";
@@ -75,7 +75,7 @@ function decodeObject(object: KubernetesObject): Fields {
   const type = `${apiVersion} ${kind}`;
   if (getShapes(type) !== undefined) return decode(object, type) as Fields;
   const isBuiltIn = metadata !== undefined && !isCustomGroup(apiVersion.split("/")[0] ?? "");
-  return { ...structuredClone(object), ...(isBuiltIn && { metadata: decode(metadata, "ObjectMeta") }) };
+  return { ...clone(object), ...(isBuiltIn && { metadata: decode(metadata, "ObjectMeta") }) };
 }
 
 /** Returns the path of the Pod template for a type such as `batch/v1 CronJob`. */
@@ -92,9 +92,9 @@ function setDefault(parent: unknown, [field = "", ...subpath]: string[], value: 
   const name = field.replace("[*]", "");
   if (field === "status" && isRecord(value)) {
     // A decoded object always has a status, so merge the defaults into it.
-    parent[name] = { ...structuredClone(value), ...asObject(parent[name]) };
+    parent[name] = { ...clone(value), ...asObject(parent[name]) };
   } else if (subpath.length === 0) {
-    parent[name] ??= structuredClone(value);
+    parent[name] ??= clone(value);
   } else if (isList) {
     for (const item of asArray(parent[name])) setDefault(item, subpath, value);
   } else {
@@ -142,7 +142,7 @@ function setRollingUpdate(strategy: unknown): void {
 function copyLabels(object: Fields, spec: Fields): void {
   const labels = getPath(spec, "template", "metadata", "labels");
   const metadata = object["metadata"];
-  if (labels !== undefined && isRecord(metadata)) metadata["labels"] ??= structuredClone(labels);
+  if (labels !== undefined && isRecord(metadata)) metadata["labels"] ??= clone(labels);
 }
 
 /** Functions that set default values which depend on other fields, by API version and kind. */
@@ -151,7 +151,7 @@ const COMPUTED_DEFAULTS: Readonly<Record<string, (object: Fields, spec: Fields) 
   "v1 ReplicationController"(object, spec) {
     copyLabels(object, spec);
     const labels = getPath(spec, "template", "metadata", "labels");
-    if (labels !== undefined) spec["selector"] ??= structuredClone(labels);
+    if (labels !== undefined) spec["selector"] ??= clone(labels);
   },
   "apps/v1 Deployment": (_, spec) => setRollingUpdate(spec["strategy"]),
   "apps/v1 StatefulSet"(_, { updateStrategy: strategy }) {

@@ -1,5 +1,5 @@
 /** Helpers for editing decoded objects in place. The objects aren't validated, so any field can have any type. */
-import { isRecord } from "@gatewright/core/k8s";
+import { isRecord, toCompactObject } from "@gatewright/core/k8s";
 import { asArray, asObject } from "../objects/unstructured.ts";
 
 export type Fields = Record<string, unknown>;
@@ -21,5 +21,5 @@ export function addMetadata(object: Fields, field: "labels" | "annotations", add
 
 /** Returns a map with its keys in the order in which Go writes them. */
 export function sortKeys(map: Fields): Fields {
-  return Object.fromEntries(Object.entries(map).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  return toCompactObject(Object.entries(map).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

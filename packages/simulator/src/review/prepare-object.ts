@@ -3,7 +3,7 @@
  *
  * Source: `PrepareForCreate` and `PrepareForUpdate` in kubernetes/pkg/registry/GROUP/KIND/strategy.go
  */
-import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { type AdmissionObject, type AdmissionRequest, clone } from "@gatewright/core";
 import { isEqualData, isRecord, NAME_LABEL, parseQuantity } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "../objects/unstructured.ts";
@@ -58,9 +58,9 @@ export function prepareRequest(mutated: AdmissionRequest, objects: ClusterObject
   const hasStatusSubresource =
     (type in OBJECTS && getShapes(type)?.has("status")) ||
     getPath(findCrdVersion(definition, resource.version), "subresources", "status") !== undefined;
-  const object: Fields = structuredClone(request.object);
+  const object: Fields = clone(request.object);
   if (hasStatusSubresource) {
-    object["status"] = structuredClone(oldObject === null ? OBJECTS[type]?.["status"] : oldObject["status"]);
+    object["status"] = clone(oldObject === null ? OBJECTS[type]?.["status"] : oldObject["status"]);
     if (object["status"] === undefined) delete object["status"];
   }
   if (oldObject === null) {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { isRecord } from "@gatewright/core/k8s";
+import { isRecord, toCompactObject } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { decode } from "./shapes.ts";
 
@@ -48,7 +48,7 @@ function applySchema(value: unknown, schema: unknown, { isInPreservedList = fals
     return memberSchema || keepsUnknown ? applySchema(member, memberSchema) : undefined;
   };
   const keys = new Set([...Object.keys(defaulted), ...Object.keys(properties)]);
-  return Object.fromEntries(
-    [...keys].map((key) => [key, applyToMember(key)]).filter(([, member]) => member !== undefined),
+  return toCompactObject(
+    [...keys].map((key) => [key, applyToMember(key)] as const).filter(([, member]) => member !== undefined),
   );
 }

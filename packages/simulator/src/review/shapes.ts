@@ -1,5 +1,6 @@
 /** The Go types of built-in objects. They decide which fields the API server drops, and which empty fields it adds. */
-import { isRecord, toQuantity } from "@gatewright/core/k8s";
+import { clone } from "@gatewright/core";
+import { isRecord, toCompactObject, toQuantity } from "@gatewright/core/k8s";
 import { sortKeys } from "./fields.ts";
 import { SHAPES } from "./shapes-table.ts";
 
@@ -69,7 +70,7 @@ function parseShape(text: string): Shape {
 export function decode(value: unknown, type: string): unknown {
   if (type === "Quantity") return toQuantity(value);
   const shapes = getShapes(type);
-  if (shapes === undefined || !isRecord(value)) return typeof value === "object" ? structuredClone(value) : value;
+  if (shapes === undefined || !isRecord(value)) return typeof value === "object" ? clone(value) : value;
   const fields: Record<string, unknown> = {};
   for (const [name, content] of Object.entries(value)) {
     const shape = shapes.get(name);
@@ -96,10 +97,10 @@ function decodeField(content: unknown, { type, form }: Shape, parentType: string
   const isRounded = type === "Quantity" && form === "map" && !UNROUNDED_TYPES.has(parentType);
   const decodeElement = (element: unknown) =>
     isRounded ? toQuantity(element ?? 0, ROUNDED_DECIMALS) : decode(element ?? getZeroValue(type), type);
-  if (form === "list") return Array.isArray(content) ? content.map(decodeElement) : structuredClone(content);
+  if (form === "list") return Array.isArray(content) ? content.map(decodeElement) : clone(content);
   if (form !== "map") return decode(content, type);
-  if (!isRecord(content)) return structuredClone(content);
-  return sortKeys(Object.fromEntries(Object.entries(content).map(([key, element]) => [key, decodeElement(element)])));
+  if (!isRecord(content)) return clone(content);
+  return sortKeys(toCompactObject(Object.entries(content).map(([key, element]) => [key, decodeElement(element)])));
 }
 
 /** Adds the fields to a decoded value that Go writes even if they are not set, such as `rules: null`. */

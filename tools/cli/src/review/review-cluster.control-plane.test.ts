@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
@@ -79,6 +80,37 @@ describe("gatewright review --cluster, on a real API server", () => {
     }
     return found;
   }
+
+  it("reviews objects that are padded with numeric keys, with a heap of 512 MiB", async () => {
+    const matchLabels = { 1023: "a", 2575: "a" };
+    const term = { topologyKey: "a", labelSelector: { matchLabels }, namespaceSelector: { matchLabels } };
+    const podAffinity = { requiredDuringSchedulingIgnoredDuringExecution: Array(5_000).fill(term) };
+    const labels = { app: "padded" };
+    const template = { metadata: { labels }, spec: { ...asRoot, containers, affinity: { podAffinity } } };
+    const deployments = "/apis/apps/v1/namespaces/default/deployments";
+    await create(deployments, { metadata: { name: "padded" }, spec: { selector: { matchLabels: labels }, template } });
+    try {
+      // A match condition gets its own copy of the object.
+      await folder.write("padded.yaml", `${CONFIG}    matchConditions: [{ name: a, expression: has(object.spec) }]\n`);
+      const main = fileURLToPath(new URL("../main.ts", import.meta.url));
+      const args = [
+        "review",
+        "--cluster",
+        "-c",
+        "padded.yaml",
+        "--namespace=default",
+        "--kubeconfig",
+        plane.kubeconfig,
+      ];
+      const { stdout, stderr } = spawnSync(process.execPath, ["--max-old-space-size=512", main, ...args], {
+        cwd: folder.path(),
+        encoding: "utf8",
+      });
+      expect(stdout, stderr).to.include("Deployment/padded").and.include(MESSAGE);
+    } finally {
+      await plane.request(`${deployments}/padded`, { method: "DELETE" });
+    }
+  });
 
   it("lets plugins check the user's permissions", async () => {
     await folder.write(
