@@ -47,6 +47,15 @@ describe("validateOptions(options)", () => {
       .and.include('/tls/development/hostz: unknown key "hostz" (did you mean "hosts"?)');
   });
 
+  it("accepts and checks internal options, but neither lists nor suggests them", () => {
+    const internal = { mayBeEmpty: true, otherNamespaceSelectors: {}, onStart() {} };
+    expect(getIssues(internal)).to.deep.equal([]);
+    expect(getIssues({ onStart: undefined, mayBeEmpty: 1 })).to.have.length(1);
+    const message = getIssues({ ...internal, onStrat: 1 }).join();
+    expect(message).to.include("known keys: ").and.include("middleware");
+    for (const key of Object.keys(internal)) expect(message).not.to.include(key);
+  });
+
   it("rejects an invalid namespace and identity for the Lease", () => {
     expect(getIssues({ leaderElection: { namespace: "A", identity: "" } })).to.deep.equal([
       "/leaderElection/namespace: must consist of lowercase letters, digits and hyphens [GW_CONFIG_INVALID]",

@@ -108,13 +108,20 @@ const optionsSchema = {
   } satisfies Record<keyof ServerOptions, object>,
 };
 
+/** Only our own tools set these options. */
+const INTERNAL_OPTIONS: readonly string[] = ["onStart", "otherNamespaceSelectors", "mayBeEmpty"];
+
 /** Returns a schema that checks only the options that are set, because ajv needs time to compile the others. */
 function getSchemaFor(options: Record<string, unknown>): object {
-  const properties = Object.entries(optionsSchema.properties).map(([key, schema]) => [
-    key,
-    options[key] === undefined ? true : schema,
-  ]);
-  return { ...optionsSchema, properties: Object.fromEntries(properties) };
+  const properties: Record<string, object | true> = {};
+  // The error for an unknown key lists and suggests only `properties`.
+  const patternProperties: typeof properties = {};
+  for (const [key, schema] of Object.entries(optionsSchema.properties)) {
+    const used = options[key] === undefined ? true : schema;
+    if (INTERNAL_OPTIONS.includes(key)) patternProperties[`^${key}$`] = used;
+    else properties[key] = used;
+  }
+  return { ...optionsSchema, properties, patternProperties };
 }
 
 /**
