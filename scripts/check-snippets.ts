@@ -35,7 +35,7 @@ const EXAMPLE_GLOBS = [
 ];
 
 /** Plugins of a project outside of the workspace. Their imports resolve only in a copy next to the snippets. */
-const STANDALONE_PLUGINS = ["inject-sidecar", "required-labels", "shared-claims"].map(
+const STANDALONE_PLUGINS = ["inject-sidecar", "required-labels", "matching-nodes"].map(
   (name) => `examples/custom-webhook/src/${name}.ts`,
 );
 

@@ -1,8 +1,8 @@
 import { defineConfig } from "@gatewright/server";
 import injectSidecar from "./src/inject-sidecar.js";
+import matchingNodes from "./src/matching-nodes.js";
 import { requestLog } from "./src/request-log.js";
 import requiredLabels from "./src/required-labels.js";
-import sharedClaims from "./src/shared-claims.js";
 
 const container = {
   name: "log-shipper",
@@ -15,7 +15,7 @@ const volume = { name: "logs", emptyDir: {} };
 
 export default defineConfig({
   webhooks: {
-    "policy.example.com": { plugins: [requiredLabels(), injectSidecar({ container, volume }), sharedClaims()] },
+    "policy.example.com": { plugins: [requiredLabels(), injectSidecar({ container, volume }), matchingNodes()] },
   },
   middleware: [requestLog],
   metrics: { port: 9090 },

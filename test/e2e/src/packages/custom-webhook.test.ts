@@ -70,13 +70,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
     const output = await project.expectRun("npm", "test");
     const [, passed] = /(\d+) passing/.exec(output) ?? [];
     expect(Number(passed), output).to.be.greaterThan(20);
-    for (const suite of [
-      "required-labels",
-      "inject-sidecar",
-      "no-host-path",
-      "findSharedClaims",
-      "the configuration",
-    ]) {
+    for (const suite of ["required-labels", "inject-sidecar", "no-host-path", "toLabelSelector", "the configuration"]) {
       expect(output).to.include(suite);
     }
   });
@@ -238,7 +232,9 @@ describe("examples/custom-webhook, installed from a registry", () => {
       const compiled = readFileSync(config, "utf8");
       writeFileSync(config, compiled.replace(/metrics: .*\n.*deployment: .*/, `...${JSON.stringify(local)},`));
       const kubeconfig = plane.kubeconfigFor(serviceAccount);
-      child = spawn(process.execPath, args, { cwd: image.folder, env: { ...image.env, KUBECONFIG: kubeconfig } });
+      const [heapFlag = ""] = /--max-old-space-size=\d+/.exec(manifests) ?? expect.fail("no heap size");
+      const env = { ...image.env, KUBECONFIG: kubeconfig };
+      child = spawn(process.execPath, [heapFlag, ...args], { cwd: image.folder, env });
       ended = once(child, "close");
       for (const stream of [child.stdout, child.stderr]) stream?.on("data", (data) => (output += data));
       const [url] = await waitUntil(() => /https:\/\/127\.0\.0\.1:\d+/.exec(output) ?? expect.fail(output), {
@@ -267,10 +263,9 @@ describe("examples/custom-webhook, installed from a registry", () => {
       image.remove();
     });
 
-    /** Creates a Pod that mounts a claim, and returns the warnings that kubectl prints. */
-    async function createPod(claimName: string, ...flags: string[]): Promise<string> {
-      const volumes = [{ name: "data", persistentVolumeClaim: { claimName } }];
-      const spec = { containers: [{ name: "app", image: "nginx" }], volumes };
+    /** Creates a Pod, and returns the warnings that kubectl prints. */
+    async function createPod(fields: object, ...flags: string[]): Promise<string> {
+      const spec = { containers: [{ name: "app", image: "nginx" }], ...fields };
       const input = { apiVersion: "v1", kind: "Pod", metadata: { generateName: "web-", namespace: "shop" }, spec };
       const { exitCode, stderr } = await plane.kubectl(["create", "-f", "-", ...flags], { input });
       expect(exitCode, stderr).to.equal(0);
@@ -283,20 +278,37 @@ describe("examples/custom-webhook, installed from a registry", () => {
       }
     });
 
-    it("warns about a shared claim, which it finds with @kubernetes/client-node", async () => {
-      await createPod("orders");
-      await waitUntil(
-        async () =>
-          expect(await createPod("orders", "--dry-run=server"), output).to.include('using the claim "orders"'),
-        { what: "the registration of the webhooks", timeoutMs: 60_000 },
-      );
-      expect(await createPod("unused")).to.equal("");
+    const WARNING = "no Node matches spec.nodeSelector";
+    const unmatched = { nodeSelector: { disk: "ssd", zone: "b" } };
+
+    it("warns about a nodeSelector that matches no Node, which it finds with @kubernetes/client-node", async () => {
+      for (const [name, labels] of Object.entries({ a: { zone: "b" }, b: { disk: "ssd", zone: "a", gpu: "" } })) {
+        await kubectl("create -f -", { apiVersion: "v1", kind: "Node", metadata: { name, labels } });
+      }
+      await waitUntil(async () => expect(await createPod(unmatched, "--dry-run=server"), output).to.include(WARNING), {
+        what: "the registration of the webhooks",
+        timeoutMs: 60_000,
+      });
+      expect(await createPod({ nodeSelector: { disk: "ssd", gpu: "" } })).to.equal("");
+      expect(await createPod({})).to.equal("");
     });
 
-    it("still admits Pods if it isn't allowed to list them", async () => {
+    it("survives Pods that are padded with numeric keys", async () => {
+      const pad = (length: number) => {
+        const selector = { matchLabels: { 1023: "a", 2575: "a" } };
+        const term = { topologyKey: "a", labelSelector: selector, namespaceSelector: selector };
+        const terms = Array.from({ length }, () => term);
+        const affinity = { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } };
+        return { ...unmatched, affinity, volumes: [{ name: "data", persistentVolumeClaim: { claimName: "data" } }] };
+      };
+      expect(await createPod(pad(6_900), "--dry-run=server")).to.include(WARNING);
+      for (let count = 0; count <= 10; count++) expect(await createPod(pad(1_000))).to.include(WARNING);
+    });
+
+    it("still admits Pods if it isn't allowed to list Nodes", async () => {
       await kubectl("delete clusterrolebinding custom-webhook");
-      await waitUntil(async () => (await createPod("orders", "--dry-run=server")) === "", { what: "the revocation" });
-      await waitUntil(() => output.includes("failed to list Pods"), { what: "the log message" });
+      await waitUntil(async () => (await createPod(unmatched, "--dry-run=server")) === "", { what: "the revocation" });
+      await waitUntil(() => output.includes("failed to list Nodes"), { what: "the log message" });
     });
   });
 });
