@@ -14,7 +14,7 @@ import { ensureDevelopmentCertificate } from "@gatewright/core/tls";
 import { connectCluster } from "@gatewright/kubernetes";
 import { loadConfigFile } from "@gatewright/server";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
-import { admit, createFakeCluster, creates, deletes, PluginTester, updates } from "@gatewright/testing";
+import { admit, createFakeCluster, createPipeline, creates, deletes, PluginTester, updates } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
@@ -61,7 +61,35 @@ describe("the tests of plugins in the documentation", () => {
     });
   });
 
-  // Uses the plugin files that the previous test has written.
+  // The next tests use the plugin files that the previous test has written.
+  it("include a scanner plugin whose cache is filled by a scan that outlives its request", async () => {
+    const scanned = Promise.withResolvers<void>();
+    const scanner = createServer((_, response) => void scanned.promise.then(() => response.end('{"critical":2}')));
+    let scanCount = 0;
+    await once(scanner.on("request", () => scanCount++).listen(0, "127.0.0.1"), "listening");
+    const file = join(folder, "docs-calling-a-service.md/image-scanner.ts");
+    const { default: imageScanner } = await import(pathToFileURL(file).href);
+    const url = `http://127.0.0.1:${(scanner.address() as AddressInfo).port}`;
+    const tokenFile = join(folder, "token");
+    await writeFile(tokenFile, "secret");
+    const pipeline = await createPipeline({
+      webhooks: { "a.example.com": { plugins: [imageScanner({ url, tokenFile })] } },
+    });
+    try {
+      const containers = ["a", "b"].map((name) => ({ name, image: `${name}:1` }));
+      const request = creates({ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec: { containers } });
+      expect((await admit(pipeline, request)).warnings).to.deep.equal(["a:1 was not scanned", "b:1 was not scanned"]);
+      expect(scanCount, "scans that started before the timeout").to.equal(1);
+      // The scanner accepts no more connections, so only the cache can lead to a denial.
+      scanner.close().on("request", ({ socket }) => socket.destroy());
+      scanned.resolve();
+      await waitUntil(async () => !(await admit(pipeline, request)).allowed, { what: "a denial" });
+    } finally {
+      scanner.close().closeAllConnections();
+      await pipeline.close();
+    }
+  });
+
   it("include the configuration and the commands of a plugin that calls a service", async () => {
     const page = await readFile("docs/calling-a-service.md", "utf8");
     const [, config = ""] = /```yaml\n(.*?)```/s.exec(page) ?? [];
