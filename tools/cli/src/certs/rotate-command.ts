@@ -43,5 +43,8 @@ async function run(terminal: Terminal, options: RotateCommandOptions): Promise<v
   await withCluster(terminal, options, async (connection, showProgress) => {
     await rotateCa(connection, target, { showProgress, timeoutSeconds: options.timeout });
   });
-  terminal.stderr.write("the CA and the certificate were replaced\n");
+  terminal.stderr.write(
+    "the CA and the certificate were replaced. The old CA stays trusted until all replicas are updated and " +
+      "available, or with manual registration until you run gatewright register again\n",
+  );
 }
