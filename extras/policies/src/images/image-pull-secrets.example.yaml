@@ -5,7 +5,8 @@ note: |
   require permission to write any Secret. If it's missing, `kubectl describe pod` shows a
   `FailedToRetrieveImagePullSecret` event.
 
-  If you also use [registry-mirror](registry-mirror.md), list it before this policy.
+  If you also use [registry-mirror](registry-mirror.md), list it before this policy. It also rewrites debug containers,
+  whose Pod may lack the secret.
 allowed:
   - apiVersion: v1
     kind: Pod
