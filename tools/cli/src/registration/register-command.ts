@@ -28,7 +28,7 @@ export function registerCommand(terminal: Terminal): Command {
   const command = new Command("register")
     .summary("wait for the rollout, register the webhooks, and check that they respond")
     .description(
-      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. On a first installation, the plugins' webhooks are registered only after that check has passed. The command fails if webhook configurations or a NetworkPolicy that you removed from the file are still active. It also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
+      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. On a first installation, the plugins' webhooks are registered only after that check has passed. The command fails if webhook configurations or a NetworkPolicy that you removed from the file are still active. It also undoes `gatewright unregister`. With automatic registration, the server registers without this command.",
     )
     .addOption(configOption())
     .option(
