@@ -91,7 +91,7 @@ describe("the documented commands that delete objects", () => {
     const others = await listRbac();
     await apply(await generate("argo", 1));
     expect(await listRbac()).to.have.length(others.length + 4);
-    const cleanUp = await findBlock("docs/operations.md", "delete clusterroles");
+    const cleanUp = await findBlock("docs/gitops.md", "delete clusterroles");
     await shell(cleanUp.replace(/^name=.*/, "name=argo"));
     expect(await listRbac()).to.deep.equal(others);
   });
