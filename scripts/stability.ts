@@ -38,6 +38,7 @@ const NEVER_INFERRED = new Set([
   "RegistrationOptions",
   "RequestBase",
   // Lookups that the compiler resolves to other types
+  "MatchesAsArrays",
   "MutableRequests",
   "ObjectInVersion",
   "Requests",

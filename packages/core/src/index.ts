@@ -65,7 +65,7 @@ export {
   matchesLabelSelector,
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
-export type { DeepReadonly, KubernetesObject, ReadonlyKept, Unvalidated } from "./k8s/object.ts";
+export type { DeepReadonly, KubernetesObject, Unvalidated } from "./k8s/object.ts";
 export { isFromPodTemplate } from "./k8s/pod-template.ts";
 export { findQuantityIssues, parseQuantity } from "./k8s/quantity.ts";
 export type { PolicyRule } from "./k8s/resource.ts";

@@ -1,5 +1,5 @@
 import type { Kinds, Scopes } from "@gatewright/kubernetes-types";
-import type { DeepReadonly, KubernetesObject, ReadonlyKept } from "../k8s/object.ts";
+import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
 import { stripSubresource } from "../k8s/resource.ts";
 import type { SideEffects } from "../k8s/rule.ts";
 import type { Watchdog } from "../watchdog-types.ts";
@@ -35,6 +35,27 @@ type DeepPartial<T> = T extends Primitive
       };
 
 type Primitive = string | number | boolean | null | undefined;
+
+/**
+ * Gives the result of `text.match(…) ?? []` the methods of an array, in a kept value or one of its fields. A match only
+ * extends `Array`, so `DeepReadonly` loses them. This is `unknown` for other types, so editors still show their names.
+ * Keep it out of `DeepReadonly`, to which a generic type would no longer be assignable.
+ */
+type MatchesAsArrays<T> = MatchAsArray<T> &
+  ([MatchIn<FieldOf<T>>] extends [never] ? unknown : { readonly [K in keyof T]: MatchAsArray<T[K]> });
+
+type MatchAsArray<T> = [MatchIn<T>] extends [never] ? unknown : readonly string[] | Exclude<T, readonly unknown[]>;
+
+/** Checks for `index`, because a tuple of strings is also assignable to `RegExpMatchArray`. */
+type MatchIn<T> = unknown extends T
+  ? never
+  : T extends readonly string[]
+    ? "index" extends keyof T
+      ? T
+      : never
+    : never;
+
+type FieldOf<T> = T extends object ? T[keyof T] : never;
 
 /** An RBAC verb that modifies objects, such as `create`. */
 export type WriteVerb = "create" | "update" | "patch" | "delete";
@@ -94,7 +115,7 @@ export interface Cluster<Kept = Record<never, never>> {
     resource: Key | TypeHint<"First declare the resource in the plugin's reads">,
     name: string | undefined,
     options: [Extract<Key, NamespacedKey>] extends [never] ? NamespaceOption : { namespace: string | undefined },
-  ): Promise<ReadonlyKept<Kept[Key]> | undefined>;
+  ): Promise<(DeepReadonly<Kept[Key]> & MatchesAsArrays<Kept[Key]>) | undefined>;
   /**
    * Returns the value that `reads` keeps for a cluster-scoped object, such as a Node, or undefined if there is none.
    */
@@ -105,7 +126,7 @@ export interface Cluster<Kept = Record<never, never>> {
         : Key
       : TypeHint<"First declare the resource in the plugin's reads">,
     name: string | undefined,
-  ): Promise<Key extends keyof Kept ? ReadonlyKept<Kept[Key]> | undefined : Unchecked>;
+  ): Promise<Key extends keyof Kept ? (DeepReadonly<Kept[Key]> & MatchesAsArrays<Kept[Key]>) | undefined : Unchecked>;
   /**
    * Returns the values that `reads` keeps for all objects of a resource, in no particular order. Reads from the cache,
    * which lags by a few milliseconds, and falls back to the API server while the watch is down.
@@ -115,7 +136,7 @@ export interface Cluster<Kept = Record<never, never>> {
   list<Key extends keyof Kept>(
     resource: Key | TypeHint<"First declare the resource in the plugin's reads">,
     options?: NamespaceOption,
-  ): Promise<readonly ReadonlyKept<Exclude<Kept[Key], undefined>>[]>;
+  ): Promise<readonly (DeepReadonly<Exclude<Kept[Key], undefined>> & MatchesAsArrays<Exclude<Kept[Key], undefined>>)[]>;
   /**
    * Creates an object in the namespace `metadata.namespace`. With `metadata.generateName` instead of `metadata.name`,
    * the API server chooses the name. A subresource is created for the object with the name `metadata.name`.

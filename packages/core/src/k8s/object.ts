@@ -20,27 +20,8 @@ export interface KubernetesObject {
  */
 export type DeepReadonly<T> = {
   // Use a mapped type, because editors expand a conditional type instead of showing its name.
-  readonly [K in keyof T]: unknown extends T[K]
-    ? T[K]
-    : T[K] extends Primitive
-      ? T[K]
-      : DeepReadonly<T[K]> & MatchAsArray<T[K]>;
+  readonly [K in keyof T]: unknown extends T[K] ? T[K] : T[K] extends Primitive ? T[K] : DeepReadonly<T[K]>;
 };
-
-/**
- * Gives the type of `text.match(…) ?? []` the methods of an array, which `DeepReadonly` loses because a match only
- * extends `Array`. Evaluates to `unknown` for other types. Use it in an intersection: as an argument of `DeepReadonly`,
- * it would hide the fields of a generic type.
- */
-type MatchAsArray<T> = [MatchIn<T>] extends [never]
-  ? unknown
-  : DeepReadonly<Exclude<T, readonly unknown[]>> | readonly Extract<T, readonly unknown[]>[number][];
-
-/** Checks for `index`, because a tuple of strings is also assignable to `RegExpMatchArray`. */
-type MatchIn<T> = T extends readonly unknown[] ? ("index" extends keyof T ? T : never) : never;
-
-/** The result of a `keep` function, as handlers receive it. */
-export type ReadonlyKept<T> = DeepReadonly<T> & MatchAsArray<T>;
 
 /**
  * A custom resource as a mutator receives it, before schema validation. Any field other than `apiVersion`, `kind` and

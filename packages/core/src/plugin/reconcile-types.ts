@@ -1,5 +1,5 @@
 import type { Cluster, ResourceKey } from "../cluster/cluster.ts";
-import type { ReadonlyKept } from "../k8s/object.ts";
+import type { DeepReadonly } from "../k8s/object.ts";
 import type { Logger } from "../logger.ts";
 
 /** Name and namespace of a Kubernetes object that a plugin must reconcile. */
@@ -19,7 +19,7 @@ export interface ReconcileRequest<Kept = unknown> {
   /** The object's namespace; undefined for a cluster-scoped resource. */
   readonly namespace: string | undefined;
   /** The value that `reads` keeps for the object, or undefined if the object was deleted or is now ignored. */
-  readonly object: ReadonlyKept<Kept> | undefined;
+  readonly object: DeepReadonly<Kept> | undefined;
 }
 
 /** The second argument to `reconcile.handle`, with the plugin's configuration, state, logger and cluster client. */
@@ -58,7 +58,7 @@ export interface ReconcileResult {
  * have no side effects.
  */
 type MapFunc<Kept = unknown> = (
-  changed: ReconcileRequest<Kept> & { readonly object: ReadonlyKept<Kept> },
+  changed: ReconcileRequest<Kept> & { readonly object: DeepReadonly<Kept> },
 ) => ObjectKey | readonly ObjectKey[] | undefined;
 
 /**

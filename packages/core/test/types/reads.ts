@@ -130,7 +130,9 @@ definePlugin({
   },
 });
 
-// The result of `match` is a read-only array, whether it's the kept value or one of its fields.
+const isListed = (words: readonly string[]) => words.includes("a");
+
+// The result of `match` works as an array, whether it's the kept value or one of its fields.
 definePlugin({
   name: "keeps-matches",
   reads: {
@@ -138,7 +140,7 @@ definePlugin({
     "v1/configmaps": {
       keep: ({ data }) => ({
         words: data?.["text"]?.match(/\S+/g) ?? [],
-        lines: [/a/.exec("a")],
+        first: /a/.exec("a"),
         pair: ["a", "b"] as [string, string],
       }),
     },
@@ -147,18 +149,15 @@ definePlugin({
     on: { "v1/pods": ["CREATE"] },
     async handle({ namespace }, { cluster, deny }) {
       if ((await cluster.get("v1/namespaces", namespace))?.includes("a")) deny("no");
-      for (const { words, lines, pair } of await cluster.list("v1/configmaps")) {
-        if (words.includes("a") || lines[0]?.includes("a")) deny("no");
+      for (const { words, first, pair } of await cluster.list("v1/configmaps")) {
+        if (words.includes("a") || first?.includes("a")) deny("no");
         same<number[]>()(words.filter((word) => word !== "a").map((word) => word.length));
+        same<boolean>()(isListed(words));
         // @ts-expect-error: results are read-only
         words.push("a");
         same<readonly [string, string]>()(pair);
       }
     },
-  },
-  reconcile: {
-    resource: "v1/namespaces",
-    handle: ({ object }) => ({ requeueAfterSeconds: object?.includes("a") ? 1 : 2 }),
   },
 });
 
@@ -166,3 +165,9 @@ definePlugin({
 export const getName = <T extends Kinds["v1/nodes"]>(node: DeepReadonly<T>) => node.metadata.name;
 export const readName = async <T extends { name: string }>(cluster: Cluster<{ "v1/nodes": T }>) =>
   (await cluster.get("v1/nodes", "a"))?.name;
+
+// A generic value is assignable to its read-only type, and so is `any`.
+export const toReadonly = <T>(value: T): DeepReadonly<T> => value;
+export const getSpec = <T extends object>(object: DeepReadonly<{ spec: T }>): DeepReadonly<T> => object.spec;
+export const readSettings = (cluster: Cluster<{ "v1/nodes": any }>): Promise<{ max?: number } | undefined> =>
+  cluster.get("v1/nodes", "a");
