@@ -144,7 +144,8 @@ export async function checkFinalizers(
     if (!result.allowed || added === undefined) continue;
     const message =
       `the plugin added the finalizer ${JSON.stringify(added)} in an update that removes the last one from a terminating object, ` +
-      "so the object can never be deleted. Add no finalizer if metadata.deletionTimestamp is set";
+      "so the object can never be deleted. Add no finalizer if metadata.deletionTimestamp is set. " +
+      "If only your controller may remove it, deny other users' updates instead of restoring it";
     return [{ key: "adds a finalizer", message }];
   }
   return [];
