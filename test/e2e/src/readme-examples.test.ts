@@ -77,13 +77,13 @@ describe("the tests of plugins in the documentation", () => {
     });
     try {
       const containers = ["a", "b"].map((name) => ({ name, image: `${name}:1` }));
-      const request = creates({ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec: { containers } });
-      expect((await admit(pipeline, request)).warnings).to.deep.equal(["a:1 was not scanned", "b:1 was not scanned"]);
+      const creation = creates({ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec: { containers } });
+      expect((await admit(pipeline, creation)).warnings).to.deep.equal(["a:1 was not scanned", "b:1 was not scanned"]);
       expect(scanCount, "scans that started before the timeout").to.equal(1);
       // The scanner accepts no more connections, so only the cache can lead to a denial.
       scanner.close().on("request", ({ socket }) => socket.destroy());
       scanned.resolve();
-      await waitUntil(async () => !(await admit(pipeline, request)).allowed, { what: "a denial" });
+      await waitUntil(async () => !(await admit(pipeline, creation)).allowed, { what: "a denial" });
     } finally {
       scanner.close().closeAllConnections();
       await pipeline.close();

@@ -553,8 +553,7 @@ spec:
   });
 
   it("expands environment variables, whereas gatewright manifests leaves them for the cluster", async () => {
-    const config = `tls: { secret: {} }
-cluster: {}
+    const config = `deployment: {}
 webhooks:
   a.example.com:
     plugins:

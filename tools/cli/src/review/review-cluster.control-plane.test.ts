@@ -84,7 +84,7 @@ describe("gatewright review --cluster, on a real API server", () => {
   it("reviews objects that are padded with numeric keys, with a heap of 512 MiB", async () => {
     const matchLabels = { 1023: "a", 2575: "a" };
     const term = { topologyKey: "a", labelSelector: { matchLabels }, namespaceSelector: { matchLabels } };
-    const podAffinity = { requiredDuringSchedulingIgnoredDuringExecution: Array(5_000).fill(term) };
+    const podAffinity = { requiredDuringSchedulingIgnoredDuringExecution: Array.from({ length: 5_000 }, () => term) };
     const labels = { app: "padded" };
     const template = { metadata: { labels }, spec: { ...asRoot, containers, affinity: { podAffinity } } };
     const deployments = "/apis/apps/v1/namespaces/default/deployments";
