@@ -169,5 +169,6 @@ export const readName = async <T extends { name: string }>(cluster: Cluster<{ "v
 // A generic value is assignable to its read-only type, and so is `any`.
 export const toReadonly = <T>(value: T): DeepReadonly<T> => value;
 export const getSpec = <T extends object>(object: DeepReadonly<{ spec: T }>): DeepReadonly<T> => object.spec;
-export const readSettings = (cluster: Cluster<{ "v1/nodes": any }>): Promise<{ max?: number } | undefined> =>
-  cluster.get("v1/nodes", "a");
+export const readSettings = (
+  cluster: Cluster<{ "v1/nodes": ReturnType<typeof JSON.parse> }>,
+): Promise<{ max?: number } | undefined> => cluster.get("v1/nodes", "a");
