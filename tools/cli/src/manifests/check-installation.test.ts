@@ -113,6 +113,23 @@ ${WEBHOOKS}`);
     expect(getPointers(err)).to.deep.equal(["/metrics/port", "/metrics/port", "/tls", "/cluster/context"]);
   });
 
+  it("rejects events without a cluster, and lets the server create Events once its advice is followed", async () => {
+    const text = `${TLS}deployment: { image: a/b:1, ${VOLUMES} }${WEBHOOKS}`;
+    const rejected = await run(`${text}events: true`);
+    expect([rejected.code, rejected.out, getPointers(rejected.err)]).to.deep.equal([2, "", ["/events"]]);
+
+    const advice = /add (cluster: \{.*\})/.exec(rejected.err)?.[1];
+    const { code, out } = await run(`${text}events: true\n${advice}`);
+    expect(code).to.equal(0);
+    const rules = parseAllDocuments(out).flatMap((document) => document.toJS().rules ?? []);
+    expect(rules.find(({ resources }) => resources.includes("events")).verbs).to.include("create");
+
+    expect((await run(`${text}events: false`)).code).to.equal(0);
+    // With cert-manager, `cluster` has a default.
+    const withDefault = `${CERT_MANAGER}registration: false\nevents: true\ndeployment: { image: a/b:1 }`;
+    expect((await run(withDefault + WEBHOOKS)).code).to.equal(0);
+  });
+
   describe("registration", () => {
     const deployment = `deployment: { image: a/b:1, ${VOLUMES} }`;
     const runCommand = async (...args: string[]) => {

@@ -46,6 +46,10 @@ export function checkInstallation(
         "or registration: false if you register them yourself",
     );
   }
+  // The loader accepts this, so that commands that start no server, such as `review` and `unregister`, still work.
+  if (file.events === true && file.cluster === undefined) {
+    error("/events", "needs a cluster, or the server exits: add cluster: { inCluster: true }");
+  }
   checkPlugins(file, error, warn);
   checkImage(image, error, warn);
   checkDeployment(file, error, warn);
