@@ -12,7 +12,8 @@ mkdir -p "$bin" "$run" "$pki" "$state" "$sockets"
 # Prints PATH without $bin, which every calling script has prepended. Docker's containerd can't use our newer shim.
 system_path() { tr : '\n' <<<"$PATH" | grep -vxF "$bin" | paste -sd :; }
 
-is_running() { [ -s "$run/$1.pid" ] && kill -0 "$(cat "$run/$1.pid")" 2>/dev/null; }
+# A PID file outlives a reboot, after which another process can have that PID. Only ours writes to the log.
+is_running() { [ -s "$run/$1.pid" ] && [ "/proc/$(cat "$run/$1.pid")/fd/1" -ef "$run/$1.log" ]; }
 
 start() { # <name> <command...>
   local name=$1 && shift
