@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Kills the cluster like a power cut. up.sh starts it again.
-#     down.sh --delete    also deletes its data and networks
+#     down.sh --delete    also deletes its data and networks, and stops Docker if build.sh started it
 source "$(dirname "$0")/common.sh"
 for node in 1 2; do
   stop kubelet-$node KILL
@@ -18,6 +18,7 @@ done
 for name in kube-scheduler kube-controller-manager kube-apiserver etcd; do stop $name KILL; done
 [ "${1:-}" = --delete ] || exit 0
 
+stop dockerd
 grep -oE " ($state|$sockets)/\S+" /proc/mounts | sort -r | xargs --no-run-if-empty umount --lazy
 for netns in $(ls /run/netns | grep ^cni-); do
   [ -n "$(ip netns pids "$netns")" ] || ip netns delete "$netns" # no process left
