@@ -107,6 +107,8 @@ export interface LocatedIssue {
   pointer: string;
   /** Describes the error and how to fix it. */
   message: string;
+  /** A valid setting, such as `names: ["a"]`. It's not in `message`, which plugins' tests compare exactly. */
+  example?: string;
   /** Line in the configuration file, from 1, if there is a file. `column` also starts at 1. */
   line?: number;
   column?: number;
@@ -142,9 +144,10 @@ export class ConfigurationError extends GatewrightError {
 }
 
 /** Returns a line such as `gw.yaml:2:1: /port: must be a number [GW_CONFIG_INVALID]`. */
-function formatIssue({ code, pointer, message, line, column }: LocatedIssue, file?: string): string {
+function formatIssue({ code, pointer, message, example, line, column }: LocatedIssue, file?: string): string {
   const position = [file, line, column].filter((part) => part !== undefined).join(":");
-  return [position, pointer, `${message} [${code}]`].filter((part) => part !== "").join(": ");
+  const text = example === undefined ? message : `${message}; for example ${example}`;
+  return [position, pointer, `${text} [${code}]`].filter((part) => part !== "").join(": ");
 }
 
 /** Returns the JSON Pointer (RFC 6901) for a list of keys: `/webhooks/0` for `webhooks` and `0`. @internal */

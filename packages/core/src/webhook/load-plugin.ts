@@ -12,6 +12,7 @@ import {
   resolvePolicyRules,
 } from "../plugin/resolve-definition.ts";
 import { runCheck } from "../plugin/run-check.ts";
+import { withExamples } from "../plugin/schema-examples.ts";
 import { isStandardSchema, validateStandardConfig } from "../plugin/standard-schema.ts";
 import { type Validated, validateConfig } from "../plugin/validate-config.ts";
 import { findPluginIssues } from "../plugin/validate-definition.ts";
@@ -59,7 +60,7 @@ export async function loadPlugin(
   const { name, definition } = plugin;
   const issues = validateSchema(entrySchema, entry, at);
   const config = await loadConfig(plugin, at);
-  if ("issues" in config) return [...issues, ...config.issues];
+  if ("issues" in config) return [...issues, ...withExamples(config.issues, definition, at)];
 
   const findings: Findings = { issues: [], warnings: [] };
   const mutate = loadHooks(definition, "mutate", config.value, findings);

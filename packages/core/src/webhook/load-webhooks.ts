@@ -3,6 +3,7 @@ import { isRecord } from "../json/values.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 import { runCheck } from "../plugin/run-check.ts";
+import { withExamples } from "../plugin/schema-examples.ts";
 import { validateSchema } from "../plugin/validate-schema.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
 import { listEndpoints } from "./endpoint.ts";
@@ -175,6 +176,7 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): LocatedIssu
     const others = [...pointers.keys()]
       .filter((other) => other !== plugin)
       .map(({ name, config }) => ({ name, config }));
-    return runCheck(plugin.definition, "checkConflicts", [plugin.config, others], pointer);
+    const issues = runCheck(plugin.definition, "checkConflicts", [plugin.config, others], pointer);
+    return withExamples(issues, plugin.definition, pointer);
   });
 }

@@ -136,10 +136,10 @@ describe("configuration file validation", () => {
     const rejected = await getConfigError(loadConfigFile(join(folder, "gatewright.yaml")), folder);
     const at = "/webhooks/b.example.com/plugins/0/config";
     expect(rejected.map((line) => line.replace(/^\S+ /, "").replace(/ \[GW\S+$/, ""))).to.deep.equal([
-      '/webhooks/a.example.com/plugins/0/config: "names" is missing; for example config: { names: [ a ] }',
-      `${at}/names/0: must be string, not number: put it in quotes; for example names: [ a, "b: c" ]`,
+      '/webhooks/a.example.com/plugins/0/config: "names" is missing; for example config: {"names":["a"]}',
+      `${at}/names/0: must be string, not number: put it in quotes; for example names: ["a","b: c"]`,
       `${at}/amount: must be string, not array`,
-      `${at}/amount: must be number, not array; for example amount: 500m`,
+      `${at}/amount: must be number, not array; for example amount: "500m"`,
       `${at}/plain: must be string, not number: put it in quotes`,
       `${at}/nmes: unknown key "nmes" (did you mean "names"?); known keys: names, amount, plain`,
     ]);

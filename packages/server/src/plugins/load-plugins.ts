@@ -12,13 +12,11 @@ import {
   type LocatedIssue,
   loadWebhooks,
   toJsonPointer,
-  toJsonSchema,
   withPlugins,
 } from "@gatewright/core/config";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { isRecord } from "@gatewright/core/k8s";
 import type { ImportProblem } from "./import-module.ts";
-import { findSchemaExample } from "./schema-examples.ts";
 
 /** The plugins of a configuration file, and the issues that were found in them. */
 export interface FileWebhooks {
@@ -54,7 +52,8 @@ export async function loadFileWebhooks(
     if (cluster === undefined) issues.push(...findMissingClusterIssues(loaded));
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
-    issues.push(...(await explainIssues(error.issues, loader.plugins)));
+    // Entries that weren't loaded were skipped, or are reported elsewhere.
+    issues.push(...error.issues.filter(({ pointer }) => !isInUnloadedEntry(pointer, loader.plugins)));
   }
   issues.push(...loader.findUnusedSkips());
   return { webhooks: selected, issues };
@@ -133,32 +132,7 @@ class PluginLoader {
   }
 }
 
-/** Splits a pointer such as `/webhooks/a.example.com/plugins/0/config/rules` into the entry's part and `/rules`. */
-const PLUGIN_POINTER = /^(.*?\/plugins\/\d+)(?:\/config(.*))?/s;
-
-/**
- * Adds examples to issues in the plugins' configurations. Drops the issues of entries that weren't loaded, because
- * those were skipped or are reported elsewhere.
- */
-async function explainIssues(
-  issues: readonly LocatedIssue[],
-  plugins: ReadonlyMap<string, Plugin>,
-): Promise<LocatedIssue[]> {
-  // Import lazily, because only the examples in error messages need `yaml` here.
-  const { stringify } = await import("yaml");
-  return issues.flatMap((issue, index) => {
-    const [, entryPointer, configPointer] = PLUGIN_POINTER.exec(issue.pointer) ?? [];
-    if (entryPointer === undefined) return [issue];
-    const plugin = plugins.get(entryPointer);
-    if (plugin === undefined) return [];
-    // If a value has several issues, only the last one gets the example.
-    const isLast = issues[index + 1]?.pointer !== issue.pointer;
-    const schema = plugin.definition.config;
-    if (configPointer === undefined || !isLast || !schema) return [issue];
-    const example = findSchemaExample(toJsonSchema(schema), configPointer);
-    if (example === undefined) return [issue];
-    const { key = "config", value } = example;
-    const text = stringify(value, { collectionStyle: "flow", lineWidth: 0 }).trimEnd();
-    return [{ ...issue, message: `${issue.message}; for example ${key}: ${text}` }];
-  });
+function isInUnloadedEntry(pointer: string, plugins: ReadonlyMap<string, Plugin>): boolean {
+  const [entryPointer] = /^.*?\/plugins\/\d+/s.exec(pointer) ?? [];
+  return entryPointer !== undefined && !plugins.has(entryPointer);
 }

@@ -1,5 +1,8 @@
-import { isRecord } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
+import type { LocatedIssue } from "../errors.ts";
+import { isRecord } from "../json/values.ts";
+import type { AnyPluginDefinition } from "./define-plugin.ts";
+import { toJsonSchema } from "./standard-schema.ts";
 
 /** An example value from a plugin's JSON Schema, and the configuration key of this value. */
 interface SchemaExample {
@@ -9,12 +12,36 @@ interface SchemaExample {
 }
 
 /**
+ * Adds examples from a plugin's schema to the issues in its configuration. Their values are JSON, which users can paste
+ * into both YAML and TypeScript.
+ *
+ * @param at - the JSON pointer of the plugin's entry
+ */
+export function withExamples(
+  issues: readonly LocatedIssue[],
+  { config: schema }: AnyPluginDefinition,
+  at: string,
+): LocatedIssue[] {
+  const root = `${at}/config`;
+  return issues.map((issue, index) => {
+    // If a value has several issues, only the last one gets the example.
+    const isLast = issues[index + 1]?.pointer !== issue.pointer;
+    if (schema === undefined || !isLast || !issue.pointer.startsWith(root)) return issue;
+    const example = findSchemaExample(toJsonSchema(schema), issue.pointer.slice(root.length));
+    if (example === undefined) return issue;
+    const { key = "config", value } = example;
+    const property = /^[a-z]\w*$/i.test(key) ? key : JSON.stringify(key);
+    return { ...issue, example: `${property}: ${JSON.stringify(value)}` };
+  });
+}
+
+/**
  * Returns an example for a value in a plugin's configuration, from the `examples` in the plugin's JSON Schema. If the
  * value has no example, returns the example of its nearest parent.
  *
  * @param pointer - RFC 6901 pointer to the value in the configuration
  */
-export function findSchemaExample(schema: unknown, pointer: string): SchemaExample | undefined {
+function findSchemaExample(schema: unknown, pointer: string): SchemaExample | undefined {
   const segments = pointer.split("/").slice(1);
   // Use the example of the whole configuration only at the root, because it doesn't help with an error in one key.
   if (segments.length === 0) return getExample(schema, undefined) ?? combineExamples(schema);
