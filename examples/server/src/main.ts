@@ -21,11 +21,11 @@ const webhooks: Record<string, WebhookOptions> = {
 
 if (demo.cluster) {
   webhooks["tenancy.gatewright.dev"] = {
-    plugins: [namespaceTenancy({ maxNamespacesPerOwner: 10 })],
+    plugins: [namespaceTenancy({ allowedNames: ["team-*"], maxNamespacesPerOwner: 10 })],
   };
   const rules = [
     { match: { names: ["team-*"] }, quota: { configmaps: 1, pods: 10 } },
-    // Add a catch-all rule, so that users can't avoid the quota by choosing another name.
+    // Tenants can only create team-*. This catch-all rule covers the other namespaces, such as an administrator's.
     { quota: { configmaps: 100, pods: 500 } },
   ];
   webhooks["quota.gatewright.dev"] = { plugins: [namespaceQuota({ rules })] };

@@ -12,7 +12,7 @@ describe("namespace-tenancy: approvals for forged reviews", () => {
   let pipeline: Pipeline;
   beforeEach(async () => {
     cluster = createCluster();
-    const webhooks = { "tenancy.example.com": { plugins: [namespaceTenancy()] } };
+    const webhooks = { "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"] })] } };
     pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
   });
   afterEach(async () => {

@@ -11,7 +11,16 @@ const fullNames = {
 export const CONFIG = {
   type: "object",
   additionalProperties: false,
+  required: ["allowedNames"],
   properties: {
+    allowedNames: {
+      description:
+        "Names of namespaces that tenants can create, unless they're reserved. A name can end with *. " +
+        'Keep your platform out of these names. With ["*"], a tenant can take an operator\'s name and its permissions.',
+      type: "array",
+      items: { type: "string", pattern: "^(\\*|[a-z0-9][-a-z0-9]{0,62}\\*?)$" },
+      examples: [["team-*"]],
+    },
     administrators: {
       ...texts,
       description:
@@ -36,7 +45,7 @@ export const CONFIG = {
     },
     reservedNames: {
       description:
-        "Names of namespaces that tenants cannot create. A name can end with *. " +
+        "Names of namespaces that tenants cannot create or own, even if they match allowedNames. A name can end with *. " +
         "The namespaces of service accounts in this configuration are also reserved.",
       type: "array",
       items: { type: "string", pattern: "^[a-z0-9][-a-z0-9]{0,62}\\*?$" },
@@ -128,6 +137,11 @@ const WELL_KNOWN_GROUP =
 /** Common misspellings of a service account, such as `ci/deployer` and `serviceaccount:ci:deployer`. */
 const MISSPELLED_ACCOUNT = /^[\w-]+\/|^(system:)?serviceaccount:[^:]+:/i;
 
+/** Returns whether a namespace's name matches an entry of `allowedNames` or `reservedNames`. */
+export function matchesName(patterns: readonly string[], name: string): boolean {
+  return patterns.some((pattern) => (pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
+}
+
 /** Finds names in the configuration that no user, namespace, ClusterRole, label or annotation can have. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const issues: ConfigurationIssue[] = [];
@@ -139,9 +153,10 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
       report([list, index], name, "user", findUserProblem(name, { allowGroups: list !== "controllers" }));
     }
   }
-  for (const [index, name] of config.reservedNames.entries()) {
-    const problem = name.endsWith("-") ? "end a prefix with *" : undefined;
-    report(["reservedNames", index], name, "namespace", problem);
+  for (const list of ["allowedNames", "reservedNames"] as const) {
+    for (const [index, name] of config[list].entries()) {
+      report([list, index], name, "namespace", name.endsWith("-") ? "end a prefix with *" : undefined);
+    }
   }
   for (const [index, key] of config.protectedKeys.entries()) {
     report(["protectedKeys", index], key, "label or annotation", findKeyProblem(key));

@@ -16,7 +16,7 @@ const getExemptUsernames = ({ controllers }: Config) => [...SYSTEM_CONTROLLERS, 
  * configuration and the registration of the webhooks.
  *
  * @example
- * namespaceTenancy({ administrators: ["group:platform-team"], maxNamespacesPerOwner: 10 })
+ * namespaceTenancy({ allowedNames: ["team-*"], administrators: ["group:platform-team"] })
  */
 export default definePlugin({
   name: "namespace-tenancy",

@@ -16,7 +16,7 @@ describe("namespace-tenancy: a namespace that would lose its owners", () => {
     cluster.update("v1/namespaces", namespace("team-a", annotations), { fieldManager: "test" });
   const countApprovals = async () => (await cluster.list(ROLES, { namespace: cluster.namespace })).items.length;
   const toWebhooks = (enforcement: Enforcement, config = {}) => ({
-    "tenancy.example.com": { enforcement, plugins: [namespaceTenancy(config)] },
+    "tenancy.example.com": { enforcement, plugins: [namespaceTenancy({ allowedNames: ["*"], ...config })] },
   });
 
   /** Replaces all annotations as an administrator, unless the plugin denies it. */

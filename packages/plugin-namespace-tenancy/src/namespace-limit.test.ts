@@ -16,7 +16,7 @@ describe("maxNamespacesPerOwner", () => {
   const replicas: Pipeline[] = [];
 
   const start = async (...otherPlugins: Plugin[]) => {
-    const plugins = [namespaceTenancy({ maxNamespacesPerOwner: limit }), ...otherPlugins];
+    const plugins = [namespaceTenancy({ allowedNames: ["*"], maxNamespacesPerOwner: limit }), ...otherPlugins];
     const webhooks = { "namespaces.example.com": { plugins } };
     const replica = await createPipeline({ webhooks, cluster, reconcile: false });
     replicas.push(replica);
@@ -160,7 +160,7 @@ describe("maxNamespacesPerOwner", () => {
   });
 
   it("does not limit provisioners and administrators", async () => {
-    const plugins = [namespaceTenancy({ maxNamespacesPerOwner: 1, provisioners: ["portal"] })];
+    const plugins = [namespaceTenancy({ allowedNames: ["*"], maxNamespacesPerOwner: 1, provisioners: ["portal"] })];
     const webhooks = { "namespaces.example.com": { plugins } };
     const replica = await createPipeline({ webhooks, cluster, reconcile: false });
     replicas.push(replica);

@@ -24,10 +24,10 @@ describe("namespace-tenancy beside a webhook with a namespaceSelector", () => {
     for (const resource of resources.splice(0)) await resource.close();
   });
 
-  async function start(namespaceSelector: LabelSelector, config: Parameters<typeof namespaceTenancy>[0] = {}) {
+  async function start(namespaceSelector: LabelSelector, config: Partial<Parameters<typeof namespaceTenancy>[0]> = {}) {
     const cluster = createCluster();
     const webhooks = {
-      "tenancy.example.com": { plugins: [namespaceTenancy(config)] },
+      "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"], ...config })] },
       "pods.example.com": { plugins: [podPolicy()], namespaceSelector },
     };
     const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
@@ -89,7 +89,9 @@ describe("namespace-tenancy beside a webhook with a namespaceSelector", () => {
     };
     const cluster = createCluster();
     const webhooks = {
-      "tenancy.example.com": { plugins: [namespaceTenancy({ allowedValues: { tier: allowedTiers } })] },
+      "tenancy.example.com": {
+        plugins: [namespaceTenancy({ allowedNames: ["*"], allowedValues: { tier: allowedTiers } })],
+      },
       "dev.example.com": { plugins: [podPolicy()], namespaceSelector: { matchLabels: { tier: "dev" } } },
       "prod.example.com": { plugins: [podPolicy()], namespaceSelector: select("tier", "In", "prod") },
     };

@@ -1,5 +1,5 @@
 import type { DeepReadonly, KubernetesObject, ReconcileContext } from "@gatewright/core";
-import { type Config, USER_LISTS } from "./config.ts";
+import { type Config, matchesName, USER_LISTS } from "./config.ts";
 import type { State } from "./state.ts";
 import { isListed, isServiceAccountOf, quoteName, type User } from "./users.ts";
 
@@ -127,9 +127,7 @@ async function findReservedReason(name: string, { config, cluster, state }: Cont
     const account = config[list].find((user) => isAccountOrGroupOf(user, name));
     if (account !== undefined) return `${quoteName(account)} is in ${list}`;
   }
-  const matches = (pattern: string) =>
-    pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
-  if (config.reservedNames.some(matches)) return "it matches reservedNames";
+  if (matchesName(config.reservedNames, name)) return "it matches reservedNames";
   if (isServiceAccountOf(await cluster.username().catch(() => ""), name)) return "it is the server's namespace";
   // The webhook doesn't see changes to an excluded Namespace, so anybody who can patch it could forge its owners.
   return state.excludedNamespaces.includes(name) ? "the webhook's namespaceSelector excludes it" : undefined;

@@ -8,7 +8,7 @@ import namespaceTenancy from "./index.ts";
 const ENFORCE = "pod-security.kubernetes.io/enforce";
 const owned = (labels: Record<string, string> = {}, annotations = {}) =>
   namespace("team-a", { ...belongsTo(["alice"]), ...annotations }, { labels });
-const baseline = { allowedValues: { [ENFORCE]: ["baseline", "restricted"] } };
+const baseline = { allowedNames: ["*"], allowedValues: { [ENFORCE]: ["baseline", "restricted"] } };
 const message = /this key is protected/;
 
 describe("namespace-tenancy with a mutator that adds Pod Security labels", () => {
@@ -27,8 +27,8 @@ describe("namespace-tenancy with a mutator that adds Pod Security labels", () =>
   });
 
   for (const [order, plugins] of [
-    ["before", [podSecurity(), namespaceTenancy()]],
-    ["after", [namespaceTenancy(), podSecurity()]],
+    ["before", [podSecurity(), namespaceTenancy({ allowedNames: ["*"] })]],
+    ["after", [namespaceTenancy({ allowedNames: ["*"] }), podSecurity()]],
   ] as const) {
     it(`allows a new namespace, but not a privileged one, if the mutator runs ${order} it`, async () => {
       const create = (labels: object) => admit(plugins, creates(namespace("team-a", {}, { labels })));
@@ -45,7 +45,7 @@ describe("namespace-tenancy with more protected keys than a function call can ha
       Array.from({ length: 130_000 }, (_, index) => [`openshift.io/${index.toString(36)}`, ""]),
     );
     const webhooks = await createWebhooks({
-      webhooks: { "tenancy.example.com": { plugins: [namespaceTenancy()] } },
+      webhooks: { "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"] })] } },
       cluster: () => createFakeCluster(),
       log: "silent",
     });
@@ -57,6 +57,7 @@ describe("namespace-tenancy with more protected keys than a function call can ha
 });
 
 PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {
+  config: { allowedNames: ["*"] },
   allows: [
     { name: "adding an allowed value later", request: updates(owned(), owned({ [ENFORCE]: "restricted" })) },
     {
@@ -70,7 +71,7 @@ PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {
     },
     {
       name: "a UID range from a configured OpenShift controller",
-      config: { controllers: ["allocator"] },
+      config: { allowedNames: ["*"], controllers: ["allocator"] },
       request: updates(owned(), owned({}, { "openshift.io/sa.scc.uid-range": "1000/10" }), { user: "allocator" }),
     },
   ],
@@ -98,7 +99,7 @@ PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {
     ].map((key) => ({ name: `the annotation ${key}`, request: updates(owned(), owned({}, { [key]: "" })), message })),
     ...[{ [ENFORCE]: "privileged" }, { "openshift.io/run-level": "0" }, { plan: "large" }].map((labels) => ({
       name: `the label ${JSON.stringify(labels)} with a custom list of protected keys`,
-      config: { protectedKeys: ["plan"] },
+      config: { allowedNames: ["*"], protectedKeys: ["plan"] },
       request: updates(owned(), owned(labels)),
       message,
     })),
@@ -120,5 +121,10 @@ PluginTester.run("namespace-tenancy: protected keys", namespaceTenancy, {
       message,
     },
   ],
-  rejectsConfig: [{ config: { allowedValues: { "pod-security.kubernetes.io/": ["baseline"] } }, message: /exact key/ }],
+  rejectsConfig: [
+    {
+      config: { allowedNames: ["*"], allowedValues: { "pod-security.kubernetes.io/": ["baseline"] } },
+      message: /exact key/,
+    },
+  ],
 });

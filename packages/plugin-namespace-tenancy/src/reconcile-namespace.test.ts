@@ -47,7 +47,9 @@ async function startReplica(cluster: ClusterConnection) {
   }
   const leadership = Promise.withResolvers<void>();
   const pipeline = await createPipeline({
-    webhooks: { "tenancy.example.com": { plugins: [namespaceTenancy({ administrators: ["root"] })] } },
+    webhooks: {
+      "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"], administrators: ["root"] })] },
+    },
     cluster: {
       ...cluster,
       watch: async (resource, options) => holdBack(resource, await cluster.watch(resource, options)),

@@ -5,6 +5,7 @@ import namespaceTenancy from "./index.ts";
 const alice = belongsTo(["alice"]);
 const root = { user: "root", groups: ["system:masters"] };
 const config = {
+  allowedNames: ["*"],
   administrators: [
     "group:system:masters",
     "system:serviceaccount:ops:break-glass",
@@ -20,6 +21,7 @@ const reserved = (name: string) =>
 const clusterAs = (username: string) => createFakeCluster({ username, objects: [namespace("kube-system")] });
 
 PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
+  config: { allowedNames: ["*"] },
   cluster: () => clusterAs("system:serviceaccount:gatewright-home:gatewright"),
   patches: [
     ...["infra-team", "no-account", "kubeflow", "openshifters", "my-kube", "shop", "dev", "svc-a", "telecom"].map(
@@ -133,7 +135,7 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
   ],
   rejectsConfig: [
     {
-      config: { reservedNames: ["*-system"] },
+      config: { allowedNames: ["*"], reservedNames: ["*-system"] },
       message: /must match pattern/,
       pointer: "/reservedNames/0",
     },

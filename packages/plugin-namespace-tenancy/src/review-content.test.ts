@@ -33,6 +33,7 @@ const workload = {
 } as const;
 
 PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, {
+  config: { allowedNames: ["*"] },
   cluster,
   allows: [
     creates(configMap("team-a")),
@@ -52,14 +53,14 @@ PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, 
     { name: "a write in an unreserved namespace without an owner", request: creates(configMap("legacy"), bob) },
     {
       name: "a write in a reserved namespace, whose owners don't count",
-      config: { reservedNames: ["infra"] },
+      config: { allowedNames: ["*"], reservedNames: ["infra"] },
       request: creates(configMap("infra"), bob),
     },
     deletes(configMap("team-a"), { serviceAccount: "kube-system:namespace-controller" }),
     { name: "a write by a kubelet", webhook: { disableDefaultExclusions: ["nodes"] }, request: creates(event, node) },
     {
       name: "a write by a user in the option controllers",
-      config: { controllers: ["system:serviceaccount:flux-system:kustomize-controller"] },
+      config: { allowedNames: ["*"], controllers: ["system:serviceaccount:flux-system:kustomize-controller"] },
       request: creates(configMap("team-a"), { serviceAccount: "flux-system:kustomize-controller" }),
     },
   ],
@@ -102,7 +103,7 @@ PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, 
     })),
     {
       name: "a write in a namespace without an owner, with unowned: closed",
-      config: { unowned: "closed" },
+      config: { allowedNames: ["*"], unowned: "closed" },
       request: creates(configMap("legacy"), bob),
       message: 'namespace "legacy" is closed to all but administrators: it has no owner',
     },
@@ -148,6 +149,7 @@ const accounts = (count: number) => Array.from({ length: count }, (_, index) => 
 const server = "system:serviceaccount:gatewright-system:gatewright";
 
 PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy, {
+  config: { allowedNames: ["*"] },
   cluster,
   acceptedFindings: {
     "no CRD rolebindings.example.com": "The plugin reads only the name of a custom resource.",

@@ -54,7 +54,7 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
   const withPipeline = async <T>(use: (pipeline: Pipeline) => Promise<T>) => {
     const cluster = createCluster();
     const plugins = [other()];
-    const tenancy = { plugins: [namespaceTenancy()], allowExclusions: true };
+    const tenancy = { plugins: [namespaceTenancy({ allowedNames: ["*"] })], allowExclusions: true };
     const webhooks = {
       "tenancy.example.com": { ...tenancy, namespaceSelector: select(nameLabel, ["calico"]) },
       "a.example.com": { plugins, namespaceSelector: select("unsafe", ["true"]) },
@@ -93,6 +93,7 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
 });
 
 PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
+  config: { allowedNames: ["*"] },
   cluster: () => createCluster(),
   patches: [
     { name: "a namespace without annotations", request: creates(bare), object: expectOwnerAndCreator("alice") },
@@ -108,7 +109,7 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     },
     {
       name: "a namespace of a provisioner, for the user in the annotation openshift.io/requester",
-      config: { provisioners: ["openshift"] },
+      config: { allowedNames: ["*"], provisioners: ["openshift"] },
       request: creates(namespace("team-a", { "openshift.io/requester": "bob" }), {
         user: "openshift",
       }),
@@ -117,13 +118,13 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     },
     {
       name: "a namespace of a provisioner without a requester",
-      config: { provisioners: ["portal"] },
+      config: { allowedNames: ["*"], provisioners: ["portal"] },
       request: creates(unannotated, { user: "portal" }),
       object: expectOwnerAndCreator("portal"),
     },
     {
       name: "a namespace of a controller that is also a provisioner, with a creator but no owner",
-      config: { provisioners: ["flux"], controllers: ["flux"] },
+      config: { allowedNames: ["*"], provisioners: ["flux"], controllers: ["flux"] },
       request: creates(bare, { user: "flux" }),
       object: ({ metadata }) => expect(metadata.annotations).to.deep.equal({ [CREATOR]: "flux" }),
     },
@@ -153,7 +154,7 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     },
     {
       name: "a namespace with protected labels by a controller that owns it",
-      config: { controllers: ["flux"] },
+      config: { allowedNames: ["*"], controllers: ["flux"] },
       request: creates(namespace("team-a", belongsTo(["flux"]), { labels: privileged }), { user: "flux" }),
     },
     {
@@ -172,7 +173,7 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     },
     {
       name: "a namespace for other owners by a provisioner",
-      config: { provisioners: ["portal"] },
+      config: { allowedNames: ["*"], provisioners: ["portal"] },
       request: creates(createdNamespace("portal", ["bob"]), { user: "portal" }),
     },
   ],
@@ -292,6 +293,7 @@ const keepsOwners = [/^namespace "team-a" keeps its owners and members, although
 const removesCarol = /can outlast this change: .* carol$/;
 
 PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
+  config: { allowedNames: ["*"] },
   cluster: () => createCluster(),
   patches: [
     {
@@ -340,7 +342,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "a change of labels of a namespace without annotations",
-      config: { provisioners: ["alice"] },
+      config: { allowedNames: ["*"], provisioners: ["alice"] },
       request: updates(unannotated, { ...bare, metadata: { name: "team-a", labels: { a: "b" } } }),
     },
     {
@@ -352,7 +354,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "a protected label from a controller that provisioned the namespace",
-      config: { provisioners: ["flux"], controllers: ["flux"] },
+      config: { allowedNames: ["*"], provisioners: ["flux"], controllers: ["flux"] },
       request: updates(
         createdNamespace("flux", ["bob"]),
         namespace("team-a", { ...belongsTo(["bob"]), [CREATOR]: "flux" }, { labels: privileged }),
@@ -407,19 +409,19 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "another member, added by the provisioner that created the namespace",
-      config: { provisioners: ["portal"] },
+      config: { allowedNames: ["*"], provisioners: ["portal"] },
       request: updates(createdNamespace("portal", ["bob"]), createdNamespace("portal", ["bob"], ["dora"]), {
         user: "portal",
       }),
     },
     {
       name: "the deletion by the provisioner that created the namespace, although it's also a member",
-      config: { provisioners: ["portal"] },
+      config: { allowedNames: ["*"], provisioners: ["portal"] },
       request: deletes(createdNamespace("portal", ["bob"], ["portal"]), { user: "portal" }),
     },
     {
       name: "the deletion by the provisioner that created the namespace",
-      config: { provisioners: ["portal"] },
+      config: { allowedNames: ["*"], provisioners: ["portal"] },
       request: deletes(createdNamespace("portal", ["bob"]), { user: "portal" }),
     },
   ],
@@ -478,7 +480,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "the deletion of a namespace without an owner, with unowned: closed",
-      config: { unowned: "closed" },
+      config: { allowedNames: ["*"], unowned: "closed" },
       request: deletes(bare),
       message: 'namespace "team-a" is closed to all but administrators: it has no owner',
     },
@@ -542,7 +544,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "another member, added by a provisioner that did not create the namespace",
-      config: { provisioners: ["portal", "shop"] },
+      config: { allowedNames: ["*"], provisioners: ["portal", "shop"] },
       request: updates(createdNamespace("portal", ["bob"]), createdNamespace("portal", ["bob"], ["dora"]), {
         user: "shop",
       }),
@@ -561,9 +563,13 @@ describe("namespace-tenancy: removing owners and members", () => {
   async function review(after: ReturnType<typeof owned>, options: Parameters<typeof updates>[2] = {}) {
     const cluster = createCluster();
     try {
-      const { allowed, warnings } = await admit([namespaceTenancy()], updates(before, after, options), {
-        cluster,
-      });
+      const { allowed, warnings } = await admit(
+        [namespaceTenancy({ allowedNames: ["*"] })],
+        updates(before, after, options),
+        {
+          cluster,
+        },
+      );
       return { allowed, warnings };
     } finally {
       await cluster.close();

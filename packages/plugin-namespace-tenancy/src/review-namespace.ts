@@ -1,4 +1,5 @@
 import { readOwnership, recordApproval } from "./approvals.ts";
+import { matchesName } from "./config.ts";
 import {
   type Context,
   denyUnlessSelf,
@@ -154,6 +155,8 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
     const message = `${formatUser(user)} may not create namespace ${quoteName(name)}: its name is reserved for administrators`;
     return [{ message }];
   }
+  const nameProblem = await findNameProblem(request, context);
+  if (nameProblem !== undefined) return [nameProblem];
   const isProvisioner = isListed(user, config.provisioners);
   const allowedFields = findAllowedFields(null, object, context);
   // OpenShift's provisioner sets the requester, although its prefix is protected.
@@ -173,6 +176,29 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
   // forging the name label of a Namespace that has only a `generateName`.
   if (creator === undefined && !isController(user, config)) return [toMissingAnnotationProblem(name, CREATOR)];
   return reserveNamespace(name, write, context);
+}
+
+/** Checks the name of a new namespace against `allowedNames`, if a tenant chose it. */
+async function findNameProblem(
+  { write: { object, userInfo }, name }: AnalyzedWrite,
+  { config, cluster }: Context,
+): Promise<Problem | undefined> {
+  const { allowedNames, administrators, provisioners } = config;
+  // OpenShift's provisioner creates whichever name its requester asks for.
+  const requester = isListed(userInfo, provisioners) ? object?.metadata?.annotations?.[REQUESTER] : undefined;
+  const user = requester ? { username: requester } : userInfo;
+  if (matchesName(allowedNames, name) || isListed(user, [...administrators, ...provisioners])) return undefined;
+  const rule =
+    allowedNames.length === 0
+      ? "tenants can't create any namespaces, because allowedNames is empty"
+      : `tenants can only create names that match allowedNames (${allowedNames.join(", ")})`;
+  // The lookup only selects the response, so its failure must not turn the denial into an error.
+  const existing = await cluster.get("v1/namespaces", name).catch(() => undefined);
+  if (existing === undefined) {
+    return { message: `${formatUser(user)} may not create namespace ${quoteName(name)}: ${rule}` };
+  }
+  // `helm install --create-namespace` expects this response. Leaving it to the API server would race with a deletion.
+  return { message: `namespaces ${quoteName(name)} already exists; ${rule}`, reason: "AlreadyExists", code: 409 };
 }
 
 async function reviewUpdateOrDeletion(request: AnalyzedWrite, context: Context): Promise<Problem[]> {

@@ -37,7 +37,7 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     admit(
       {
         "plugins.gatewright.dev": {
-          plugins: [namespaceTenancy({ administrators: ["root"], ...config })],
+          plugins: [namespaceTenancy({ allowedNames: ["*"], administrators: ["root"], ...config })],
         },
       },
       request,
@@ -76,7 +76,7 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
       child: () => log,
       warn: (fields: unknown, message?: string) => warnings.push({ ...(fields as object), message }),
     };
-    const webhooks = { "plugins.gatewright.dev": { plugins: [namespaceTenancy(config)] } };
+    const webhooks = { "plugins.gatewright.dev": { plugins: [namespaceTenancy({ allowedNames: ["*"], ...config })] } };
     const pipeline = await createPipeline({ webhooks, cluster, reconcile: false, log });
     const now = performance.now.bind(performance);
     const clock = mock.method(performance, "now", () => now() + laterMs);
@@ -229,7 +229,7 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
   });
 
   it("limits the number of pending approvals per user", async () => {
-    const plugins = [namespaceTenancy()];
+    const plugins = [namespaceTenancy({ allowedNames: ["*"] })];
     const webhooks = { "plugins.gatewright.dev": { plugins } };
     const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
     const attempt = (user: string) => admit(pipeline, creates(namespace("taken"), { user }));

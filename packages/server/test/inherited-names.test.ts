@@ -185,7 +185,7 @@ describe("handling of Object.prototype names, such as constructor", () => {
   };
   for (const [title, change] of Object.entries(changes)) {
     it(`treats them as data in namespace-tenancy, if an owner ${title}`, async () => {
-      const config = { protectedKeys: ["plan"], allowedValues: { plan: ["small"] } };
+      const config = { allowedNames: ["*"], protectedKeys: ["plan"], allowedValues: { plan: ["small"] } };
       const annotations = { "tenancy.gatewright.dev/owners": '["alice"]' };
       const metadata = { labels: {}, annotations, managedFields: manage({ "f:metadata": {} }) };
       const oldObject = createNamespace(metadata);

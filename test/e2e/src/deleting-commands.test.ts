@@ -125,7 +125,11 @@ describe("the documented commands that delete objects", () => {
     const file = join(plane.dir, "hook.yaml");
     const config = {
       deployment: { name: "hook", namespace: "platform", image: "a:1" },
-      webhooks: { "hook.example.com": { plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }] } },
+      webhooks: {
+        "hook.example.com": {
+          plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["*"] } }],
+        },
+      },
     };
     // The upgrade leaves the first ConfigMap behind.
     for (const log of ["info", "warn"]) {
@@ -144,7 +148,7 @@ describe("the documented commands that delete objects", () => {
       leaderElection: { namespace: "platform" },
       tls: selfManagedCertificate({ service: { name: "hook" }, hosts: ["127.0.0.1"] }),
       registration: registerWebhooks({ name: "hook", url: `https://127.0.0.1:${proxy.port}` }),
-      webhooks: { "hook.example.com": { plugins: [namespaceTenancy()] } },
+      webhooks: { "hook.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"] })] } },
     });
     proxy.target = server.port;
     try {

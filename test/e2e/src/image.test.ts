@@ -18,7 +18,7 @@ const members = Object.fromEntries([1, 2, 3].map((port) => [`etcd-${port}`, `htt
 const plugins = [
   { plugin: "@gatewright/policies/no-latest-tag" },
   { plugin: "@gatewright/plugin-run-as-nonroot" },
-  { plugin: "@gatewright/plugin-namespace-tenancy" },
+  { plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["*"] } },
   { plugin: "@gatewright/plugin-namespace-quota", config: { rules: [{ quota: { pods: 50 } }] } },
   { plugin: "@gatewright/plugin-etcd-leader-guard", config: { clusters: [{ name: "a", namespace: "etcd", members }] } },
   {

@@ -173,7 +173,7 @@ describe("an outage", () => {
     const notNeededForPods = ["pods/eviction", "resourceslices"];
     expect([...new Set(writable)]).to.have.members([...Object.keys(writes), ...otherExclusions, ...notNeededForPods]);
 
-    await registerAndStop({ "tenancy.example.com": { plugins: [namespaceTenancy()] } });
+    await registerAndStop({ "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"] })] } });
     await untilBlocked("configmaps");
     const headers = { "Impersonate-User": "system:node:worker", "Impersonate-Group": "system:nodes" };
     const failures: string[] = [];
@@ -195,7 +195,9 @@ describe("an outage", () => {
     await create(`${RBAC}/clusterrolebindings`, { metadata: { name: "calico" }, roleRef, subjects });
     const requestToken = async (controllers: string[]) => {
       await unregister();
-      await registerAndStop({ "tenancy.example.com": { plugins: [namespaceTenancy({ controllers })] } });
+      await registerAndStop({
+        "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"], controllers })] },
+      });
       await untilBlocked("configmaps");
       const headers = { "Impersonate-User": calico };
       return plane.request(`${path}/calico-cni-plugin/token`, { body: { spec: {} }, headers });

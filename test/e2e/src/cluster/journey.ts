@@ -41,7 +41,7 @@ webhooks:
       - plugin: "@gatewright/policies/no-node-ports"
       - plugin: "@gatewright/policies/pod-security"
   tenancy.example.com:
-    plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }]
+    plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["team-*"] } }]
   quota.example.com:
     plugins:
       - plugin: "@gatewright/plugin-namespace-quota"

@@ -74,7 +74,7 @@ function generateFullServerSource(etcd: EtcdCluster): string {
         "etcd.example.com": { plugins: [etcdGuard({ clusters })] },
         "signatures.example.com": { plugins: [signatures({ rules })] },
         "quota.example.com": { plugins: [quota({ rules: [{ quota: { pods: 1 } }] })] },
-        "tenancy.example.com": { plugins: [tenancy({ administrators: ["group:system:masters"] })] },
+        "tenancy.example.com": { plugins: [tenancy({ allowedNames: ["*"], administrators: ["group:system:masters"] })] },
         "nonroot.example.com": { plugins: [nonroot()] },
         "tags.example.com": { plugins: [noLatestTag()] },
       },

@@ -60,7 +60,7 @@ function custom(hook: object, requests: string[], name = "custom"): Expectation 
 }
 
 const tenancy: Expectation = {
-  plugin: namespaceTenancy(),
+  plugin: namespaceTenancy({ allowedNames: ["*"] }),
   needs: (user) => (user === "jane" ? Object.keys(REQUESTS) : ["namespace"]),
 };
 const labelsPlugin = requiredLabels({ labels: { team: ["*"] } });

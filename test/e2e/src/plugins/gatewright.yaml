@@ -16,7 +16,7 @@ webhooks:
   tenancy.example.com:
     plugins:
       - plugin: "@gatewright/plugin-namespace-tenancy"
-        config: { maxNamespacesPerOwner: 10 }
+        config: { allowedNames: ["*"], maxNamespacesPerOwner: 10 }
   quota.example.com:
     plugins:
       - plugin: "@gatewright/plugin-namespace-quota"

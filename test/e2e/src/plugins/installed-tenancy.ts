@@ -32,7 +32,7 @@ interface Metadata {
   annotations?: Record<string, string>;
 }
 
-type TenancyConfig = Parameters<typeof namespaceTenancy>[0];
+type TenancyConfig = Partial<Parameters<typeof namespaceTenancy>[0]>;
 
 /** A second plugin, which keeps the webhook registered while namespace-tenancy is removed. */
 const denyLabeled = definePlugin({
@@ -112,11 +112,14 @@ export class InstalledTenancy {
 
   /** Starts the server, and waits until the API server calls its webhooks and its reconciler grants access. */
   async start(config?: TenancyConfig, otherWebhooks: Record<string, WebhookOptions> = {}): Promise<void> {
-    const webhooks = { [WEBHOOK_NAME]: { plugins: [namespaceTenancy(config)] }, ...otherWebhooks };
+    const webhooks = {
+      [WEBHOOK_NAME]: { plugins: [namespaceTenancy({ allowedNames: ["*"], ...config })] },
+      ...otherWebhooks,
+    };
     await this.#serve(webhooks, {}, () => connectCluster({ kubeconfig: this.#kubeconfig }));
     await this.#untilEnforced();
     // That denial comes from the validator. The API server caches the mutating configuration separately.
-    const metadata = { name: `probe-${probeCount++}` };
+    const metadata = { name: `team-probe-${probeCount++}` };
     const dryRun = () => this.request("probe", `${NAMESPACES}?dryRun=All`, { body: { metadata } });
     await waitUntil(async () => (await dryRun()).body.metadata?.annotations?.[OWNERS], {
       what: "the mutator to be called",
@@ -139,7 +142,7 @@ export class InstalledTenancy {
     await this.#server?.close();
     const exceptions = [{ namespace: "*", reason: "a test", until: "2999-01-01" }];
     const settings = mode === "exception" ? { exceptions } : { enforcement: mode };
-    const plugin = { plugin: namespaceTenancy(), ...settings } as PluginEntry;
+    const plugin = { plugin: namespaceTenancy({ allowedNames: ["*"] }), ...settings } as PluginEntry;
     const plugins = mode === "no plugin" ? [denyLabeled()] : [denyLabeled(), plugin];
     const nameNotIn = { key: "kubernetes.io/metadata.name", operator: "NotIn" } as const;
     const namespaceSelector = { matchExpressions: [{ ...nameNotIn, values: [excludedNamespace ?? ""] }] };

@@ -15,7 +15,9 @@ describe("a laptop with an admin kubeconfig, beside an installation of namespace
   const tenancy = useInstalledTenancy();
   const quota = { rules: [{ quota: { pods: 4711 } }] };
   const options = {
-    webhooks: { "tenancy.example.com": { plugins: [namespaceTenancy(), namespaceQuota(quota)] } },
+    webhooks: {
+      "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"] }), namespaceQuota(quota)] },
+    },
     cluster: () => connectCluster({ kubeconfig: tenancy.plane.kubeconfig }),
     log: "silent",
   } as const;
@@ -31,7 +33,7 @@ describe("a laptop with an admin kubeconfig, beside an installation of namespace
   async function serveFile(): Promise<string> {
     const { dir, kubeconfig } = tenancy.plane;
     const plugins = [
-      { plugin: "@gatewright/plugin-namespace-tenancy" },
+      { plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["*"] } },
       { plugin: "@gatewright/plugin-namespace-quota", config: quota },
     ];
     await symlink(resolve("test/e2e/node_modules"), join(dir, "node_modules"));

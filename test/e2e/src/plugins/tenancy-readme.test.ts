@@ -23,7 +23,9 @@ describe("the namespace-tenancy docs", () => {
 
   it("list the permissions of the server", async () => {
     const [clusterRole, role] = await readBlock("name: gatewright-namespace-tenancy");
-    const description = await describeServer({ webhooks: { "a.example.com": { plugins: [namespaceTenancy()] } } });
+    const description = await describeServer({
+      webhooks: { "a.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"] })] } },
+    });
     // The page describes the permissions on Leases in prose, outside of the YAML block.
     const rules = description.policyRules.filter(({ resources }: PolicyRule) => resources[0] !== "leases");
     expect(clusterRole.rules).to.have.deep.members(rules);

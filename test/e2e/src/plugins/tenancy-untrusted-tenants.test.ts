@@ -45,28 +45,30 @@ describe("the page for tenants who don't trust each other", () => {
 
     before("add a provisioner and a controller", async () => {
       await tenancy.stop();
-      await tenancy.start({ provisioners: [PROVISIONER], controllers: [CONTROLLER] });
+      await tenancy.start({ allowedNames: ["team-*"], provisioners: [PROVISIONER], controllers: [CONTROLLER] });
     });
-    usePolicy("tenant-prefixes", async () => (await create({ name: "bank-db" }, asShop)).includes(denial));
+    usePolicy("tenant-prefixes", async () => (await create({ name: "team-bank" }, asShop)).includes(denial));
 
     it("allows a team's own prefix", async () => {
-      for (const metadata of [{ name: "shop-staging" }, { generateName: "shop-" }]) {
+      for (const metadata of [{ name: "team-shop" }, { name: "team-shop-x" }, { generateName: "team-shop-" }]) {
         expect(await create(metadata, asShop)).to.equal("");
       }
     });
 
     it("denies other names", async () => {
       for (const metadata of [
-        { name: "shopping" },
-        { name: "bank-shop", generateName: "shop-" },
-        { generateName: "shop" },
+        ...["team-shopx", "team-bank", "shop", "team", "my-shop", "team--shop"].map((name) => ({ name })),
+        { name: "team-bank-shop", generateName: "team-shop-" },
+        { generateName: "team-shop" },
       ]) {
         expect(await create(metadata, asShop)).to.include(denial);
       }
     });
 
     it("can't be bypassed with an empty owners annotation", async () => {
-      expect(await create({ name: "bank-db", annotations: { [OWNERS]: "" } }, asShop)).to.include("denied the request");
+      expect(await create({ name: "team-bank", annotations: { [OWNERS]: "" } }, asShop)).to.include(
+        "denied the request",
+      );
     });
 
     it("skips administrators, the listed provisioner, and namespaces without an owner", async () => {
@@ -79,7 +81,7 @@ describe("the page for tenants who don't trust each other", () => {
 
   describe("the policy for priorities", () => {
     const denial = "this priority is too high";
-    const owned = "priorities";
+    const owned = "team-priorities";
     let unowned: string;
 
     /** Creates a Pod in a dry run, as the namespace's owner if it has one. */
@@ -116,8 +118,8 @@ describe("the page for tenants who don't trust each other", () => {
   });
 
   it("correctly states that a name's next owner can read Secrets from the watch history", async () => {
-    const path = `${NAMESPACES}/passed-on`;
-    await tenancy.createNamespace("tina", { name: "passed-on" });
+    const path = `${NAMESPACES}/team-passed-on`;
+    await tenancy.createNamespace("tina", { name: "team-passed-on" });
     const body = { metadata: { name: "password" }, stringData: { password: "of tina" } };
     const { resourceVersion } = (await tenancy.request("tina", `${path}/secrets`, { body })).body.metadata;
     await tenancy.request("tina", path, { method: "DELETE" });
@@ -125,7 +127,7 @@ describe("the page for tenants who don't trust each other", () => {
       what: "the deletion",
       timeoutMs: 60_000,
     });
-    await tenancy.createNamespace("trudy", { name: "passed-on" });
+    await tenancy.createNamespace("trudy", { name: "team-passed-on" });
     const watch = `${path}/secrets?watch=true&timeoutSeconds=2&resourceVersion=${resourceVersion}`;
     const { stdout } = await tenancy.plane.kubectl(["get", "--raw", watch, "--as=trudy"]);
     expect(stdout).to.include(btoa("of tina"));

@@ -19,7 +19,7 @@ describe("the plugins of README.md", () => {
   const server = { cluster: () => connectCluster({ kubeconfig: bed.plane.kubeconfig }) };
 
   it("namespace-tenancy: the creator of a namespace owns it, and others cannot write in it", async () => {
-    await bed.serve([namespaceTenancy()], { server });
+    await bed.serve([namespaceTenancy({ allowedNames: ["*"] })], { server });
     // The plugin trusts no owner of the second in which its webhook was created.
     await delay(1_000);
     const apiGroup = "rbac.authorization.k8s.io";

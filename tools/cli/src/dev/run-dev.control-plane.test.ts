@@ -295,7 +295,7 @@ describe("gatewright dev", () => {
         "gatewright.yaml": JSON.stringify({
           cluster: {},
           deployment: { name: "tenancy", namespace: "platform" },
-          webhooks: { "tenancy.example.com": { plugins: [{ plugin }] } },
+          webhooks: { "tenancy.example.com": { plugins: [{ plugin, config: { allowedNames: ["*"] } }] } },
         }),
       });
       const kubectl = (command: string) => plane.kubectl(command.split(" "));

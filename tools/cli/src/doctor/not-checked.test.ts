@@ -8,7 +8,7 @@ import { runGatewright } from "../run-gatewright.ts";
 import type { Snapshot } from "./inventory.ts";
 import { inspectWebhooks } from "./run-checks.ts";
 
-const TENANCY = { plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }] };
+const TENANCY = { plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["*"] } }] };
 const NO_LATEST_TAG = { plugin: "@gatewright/policies/no-latest-tag" };
 
 const namespace = (name: string) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } });

@@ -45,6 +45,7 @@ webhooks:
   tenancy.example.com:
     plugins:
       - plugin: "@gatewright/plugin-namespace-tenancy"
+        config: { allowedNames: ["*"] }
       - { plugin: "@gatewright/plugin-namespace-quota", config: { rules: [{ quota: { pods: 50 } }] } }
 `;
 

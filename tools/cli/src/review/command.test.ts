@@ -38,7 +38,7 @@ describe("gatewright review", () => {
     return (JSON.parse(out) as ReviewReport).objects;
   }
   const runAsNonRoot = '{ plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] }';
-  const tenancy = '{ plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }] }';
+  const tenancy = '{ plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["*"] } }] }';
   const quota =
     '{ plugins: [{ plugin: "@gatewright/plugin-namespace-quota", config: { rules: [{ quota: { pods: 1 } }] } }] }';
 

@@ -11,6 +11,7 @@ webhooks:
   tenancy.example.com:
     plugins:
       - plugin: "@gatewright/plugin-namespace-tenancy"
+        config: { allowedNames: ["*"] }
   quota.example.com:
     plugins:
       - plugin: "@gatewright/plugin-namespace-quota"

@@ -16,4 +16,4 @@ webhooks:
       - plugin: "@gatewright/plugin-namespace-quota"
         config: { rules: [{ quota: { pods: 100, count/deployments.apps: 100 } }] }
   tenancy.example.com:
-    plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }]
+    plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy", config: { allowedNames: ["*"] } }]
