@@ -83,7 +83,11 @@ export const getTemplatePath = (type: string): readonly string[] => TEMPLATE_PAT
 
 /** Sets missing fields to their default values. A field stays missing if its parent is missing. */
 function setDefaults(object: unknown, defaults: Defaults): void {
-  for (const [path, value] of Object.entries(defaults)) setDefault(object, path.split("."), value);
+  for (const [path, value] of Object.entries(defaults)) {
+    // A volume gets its protection finalizer when it's created, and doesn't get it back while it's terminating.
+    if (path === "metadata.finalizers" && getPath(object, "metadata", "deletionTimestamp")) continue;
+    setDefault(object, path.split("."), value);
+  }
 }
 
 function setDefault(parent: unknown, [field = "", ...subpath]: string[], value: unknown): void {

@@ -128,4 +128,30 @@ describe("PluginTester: the last finalizer of a terminating object", () => {
       for (const object of [pod(), widget]) expect(await listFindings(mutate, creates(object), on)).to.deep.equal([]);
     });
   }
+
+  for (const [kind, protection] of Object.entries({
+    PersistentVolumeClaim: "kubernetes.io/pvc-protection",
+    PersistentVolume: "kubernetes.io/pv-protection",
+  })) {
+    const request = creates(manifest("v1", kind, {}));
+    const onVolumes = { [`v1/${request.resource.resource}`]: ["CREATE", "UPDATE"] };
+    const addLabel = ({ metadata }: Any) => (metadata.labels = { ...metadata.labels, team: "a" });
+
+    it(`doesn't blame a mutator for the finalizer that Kubernetes adds to a ${kind}`, async () => {
+      for (const mutate of [addLabel, ...Object.values(harmless)]) {
+        expect(await listFindings(mutate, request, onVolumes)).to.deep.equal([]);
+      }
+    });
+
+    it(`names the finalizer that a mutator restores on a ${kind}`, async () => {
+      for (const finalizer of ["example.com/cleanup", protection]) {
+        const restore: Mutate = ({ metadata }) => {
+          addLabel({ metadata });
+          if (!metadata.finalizers?.includes(finalizer)) (metadata.finalizers ??= []).push(finalizer);
+        };
+        const failure = await testMutator(createMutator(restore, onVolumes), request);
+        expect(failure).to.include(`the plugin added the finalizer "${finalizer}"`);
+      }
+    });
+  }
 });
