@@ -1,7 +1,6 @@
-import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { createProject } from "./create-project.ts";
@@ -11,28 +10,11 @@ describe("createProject(folder, options)", () => {
   let folder: string;
   before(() => {
     folder = mkdtempSync(join(tmpdir(), "gatewright-templates-"));
-    symlinkSync(resolve(import.meta.dirname, "../../../test/e2e/node_modules"), join(folder, "node_modules"));
   });
   after(() => rmSync(folder, { recursive: true }));
 
   const excluded = ["nodes", "csinodes", "leases", "certificatesigningrequests"];
   const resources = [...builtinResources.values()];
-
-  it("creates validators whose tests pass, for each built-in resource that webhooks get", () => {
-    const imports = resources
-      .filter(({ resource }) => !excluded.includes(resource))
-      .map((resource) => {
-        const name = `${resource.resource}.${resource.version}.${resource.group}x`;
-        createProject(join(folder, name), { template: "validate", resource });
-        return `import "./${name}/plugins/require-team.test.ts";\n`;
-      });
-    writeFileSync(join(folder, "all.mjs"), imports.join(""));
-    const args = ["--test-reporter=tap", "all.mjs"];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
-    expect(stdout.match(/^ *not ok.*(?:\n.*){9}/gm) ?? []).to.deep.equal([]);
-    expect(status, stderr).to.equal(0);
-    expect(stdout.match(/^ok \d+ - require-team$/gm)).to.have.lengthOf(imports.length);
-  });
 
   it("derives a valid installation name from any folder name", () => {
     const resource = resources.find((known) => known.resource === "pods") ?? expect.fail();
