@@ -196,11 +196,17 @@ function adaptTest(text: string, { resource, kind }: Resource, crd?: Crd): strin
 
 const CONTAINERS_YAML = 'containers: [{ name: web, image: "nginx:1.29" }]';
 const JOB_SPEC_YAML = `template: { spec: { restartPolicy: Never, ${CONTAINERS_YAML} } }`;
-/** The `spec` of a sample manifest, by resource. */
+const ROLE_REF_YAML = "roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }";
+/** The required fields of a sample, by resource. They grant and expose nothing, because a real cluster may get them. */
 const SAMPLE_SPECS: Readonly<Record<string, string>> = {
   "v1/pods": `spec: { ${CONTAINERS_YAML} }`,
   "batch/v1/jobs": `spec: { ${JOB_SPEC_YAML} }`,
   "batch/v1/cronjobs": `spec: { schedule: "0 4 * * *", jobTemplate: { spec: { ${JOB_SPEC_YAML} } } }`,
+  "v1/services": "spec: { type: ClusterIP, ports: [{ port: 80 }] }",
+  "v1/persistentvolumeclaims": "spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }",
+  "networking.k8s.io/v1/ingresses": "spec: { rules: [{ host: example.com }] }",
+  "rbac.authorization.k8s.io/v1/rolebindings": ROLE_REF_YAML,
+  "rbac.authorization.k8s.io/v1/clusterrolebindings": ROLE_REF_YAML,
 };
 
 /** Matches the `spec` of a manifest, and everything after it. */
