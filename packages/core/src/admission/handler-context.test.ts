@@ -134,11 +134,24 @@ describe("the limits and the end of a review", () => {
     expect(findings.denials).to.deep.equal([]);
   });
 
+  it("reports and ignores deny(), warn() and audit() after a timeout, also in a listener of the signal", () => {
+    const { context, end, findings, lateCalls } = setUp();
+    context.signal.addEventListener("abort", () => context.deny("aborted"));
+    end(new Error("timed out"));
+    end();
+    context.deny("");
+    context.warn("late");
+    context.audit("a", "b");
+    expect(lateCalls).to.deep.equal(["deny", "deny", "warn", "audit"]);
+    expect(findings).to.deep.equal({ denials: [], warnings: [], annotations: new Map() });
+  });
+
   it("blames the timeout rather than a missing await for calls after a timeout", () => {
     const { context, end } = setUp();
     end(new Error("timed out"));
-    expect(() => context.warn("late")).to.throw(/after its review had timed out/);
-    expect(() => context.warn("late")).to.not.throw(/await/);
+    const callCan = () => context.can({ verb: "get", path: "/metrics" });
+    expect(callCan).to.throw(/after its review had timed out/);
+    expect(callCan).to.not.throw(/await/);
   });
 
   it("aborts the signal only if the review ends with an error, even if the signal is first read afterwards", () => {

@@ -39,7 +39,10 @@ export interface HandlerContext {
   };
   /** Rethrows the error of an invalid call such as `deny("")`, so that catching it can't allow the request. */
   throwIfMisused(): void;
-  /** Ends the review: methods such as `deny` then throw an error. If `reason` is given, `signal` aborts. */
+  /**
+   * Ends the review, so that the context's methods throw. For a timeout, pass `reason`: `signal` then aborts, and
+   * `deny`, `warn` and `audit` are only reported.
+   */
   end(reason?: Error): void;
 }
 
@@ -76,6 +79,12 @@ export function createContext(
     observer.callAfterEnd?.(plugin, method, request, hasTimedOut);
     throw createEndedError(plugin, method, hasTimedOut);
   };
+  // Don't throw after a timeout: the plugin has already failed, and an error in a callback would crash the process.
+  const acceptFinding = (method: string): boolean => {
+    if (hasEnded && controller.signal.aborted) observer.callAfterEnd?.(plugin, method, request, true);
+    else assertActive(method);
+    return !hasEnded;
+  };
   // Convert to Unix time. Rounding down is safe: the deadline is less than a millisecond early.
   const deadline = Math.floor(Date.now() + timeoutAt - performance.now());
   const context: ReviewContext = {
@@ -96,20 +105,20 @@ export function createContext(
       return checkAccess(plugin, action, userInfo, controller.signal);
     },
     deny(message, details) {
-      assertActive("deny");
+      if (!acceptFinding("deny")) return;
       assertArgument(typeof message === "string" && message !== "", "a denial needs a message");
       const issue = details === undefined ? undefined : findDenialIssue(details);
       if (issue !== undefined) throw recordInvalidArgument(issue);
       addDenial(denials, message, details);
     },
     warn(message) {
-      assertActive("warn");
+      if (!acceptFinding("warn")) return;
       assertArgument(typeof message === "string", "warn() needs a string");
       if (warnings.length < MAX_RESULTS) warnings.push(shorten(message));
       else if (warnings.length === MAX_RESULTS) warnings.push(OVERFLOW_MESSAGE);
     },
     audit(key, value) {
-      assertActive("audit");
+      if (!acceptFinding("audit")) return;
       assertArgument(
         typeof key === "string" && ANNOTATION_KEY.test(key),
         `audit key "${key}" is not valid: use at most 63 of [A-Za-z0-9_.-], with a letter or digit at ` +

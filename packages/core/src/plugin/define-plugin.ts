@@ -39,7 +39,8 @@ export interface DenialDetails {
 
 /**
  * The second argument to `validate.handle` and `mutate.handle`. Methods such as `deny` don't stop the handler and can
- * be called more than once. They throw `GW_CONTEXT_ENDED` once the plugin's review has finished.
+ * be called more than once. They throw `GW_CONTEXT_ENDED` once the plugin's review has finished. If it has timed out,
+ * `deny`, `warn` and `audit` are logged and ignored instead.
  */
 export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<never, never>> {
   /**
