@@ -127,8 +127,20 @@ describe("decodeReview(body): DecodedReview", () => {
   });
 
   it("treats fields that Go omits as null", () => {
-    const { request } = decode(reviewBodyWith({ object: undefined, oldObject: undefined, options: undefined }));
-    expect(request).to.include({ object: null, oldObject: null, options: null });
+    for (const operation of ["DELETE", "CONNECT"]) {
+      const body = reviewBodyWith({ operation, object: undefined, oldObject: undefined, options: undefined });
+      expect(decode(body).request).to.include({ object: null, oldObject: null, options: null });
+    }
+  });
+
+  it("rejects a CREATE or an UPDATE without an object, and names the field", () => {
+    for (const operation of ["CREATE", "UPDATE"]) {
+      for (const object of [undefined, null]) {
+        expect(() => decode(reviewBodyWith({ operation, object, oldObject: {} })))
+          .to.throw(BadRequestError, `invalid AdmissionReview: request.object is required for ${operation}`)
+          .with.property("status", 400);
+      }
+    }
   });
 
   it("treats keys such as __proto__ as data", () => {

@@ -51,6 +51,9 @@ export function decodeReview(body: readonly Buffer[]): DecodedReview {
   request.object ??= null;
   request.oldObject ??= null;
   request.options ??= null;
+  if (request.object === null && (request.operation === "CREATE" || request.operation === "UPDATE")) {
+    throw new BadRequestError(400, `invalid AdmissionReview: request.object is required for ${request.operation}`);
+  }
   if (isDryRun(request)) request.dryRun = true;
   const decoded: DecodedReview = { apiVersion, request, digits, memory: estimateMemory(complexity) };
   const limit = findExceededAdmissionLimit(request, complexity);
