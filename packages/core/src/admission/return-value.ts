@@ -23,7 +23,25 @@ export function findReturnIssue(returned: unknown, request: AdmissionRequest, ph
 }
 
 function isCopyOrPatch(returned: unknown, { object }: AdmissionRequest): boolean {
-  if (Array.isArray(returned)) return returned.some((item) => isRecord(item) && "op" in item);
-  const isKubernetesObject = isRecord(returned) && "kind" in returned && "metadata" in returned;
-  return isKubernetesObject && returned !== object;
+  if (!isRecord(returned)) return isPatch(returned);
+  if ("kind" in returned && "metadata" in returned) return returned !== object;
+  if (!isPatch(returned["patch"]) && returned["patchType"] !== "JSONPatch") return false;
+  // A custom resource can have these fields too, and `Object.assign(object.spec, …)` returns them.
+  return Object.keys(returned).every((key) => key === "patch" || key === "patchType") && !contains(object, returned);
+}
+
+function isPatch(value: unknown): boolean {
+  return Array.isArray(value) && value.some((item) => isRecord(item) && "op" in item);
+}
+
+function contains(root: unknown, part: object): boolean {
+  // The loop also visits the objects that it adds, each once, so a circular reference is harmless.
+  const objects = new Set([root]);
+  for (const object of objects) {
+    for (const member of Object.values(object ?? {})) {
+      // Keep numbers out of the set, because a user can choose ones whose hashes collide.
+      if (typeof member === "object") objects.add(member);
+    }
+  }
+  return objects.has(part);
 }
