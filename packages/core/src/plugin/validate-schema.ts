@@ -76,6 +76,7 @@ function toIssues(errors: readonly ErrorObject[], pointer: string): LocatedIssue
     const { keyword, params, instancePath, propertyName } = error;
     // Skip these keywords, because ajv also reports the more specific errors of their subschemas.
     if (["if", "anyOf", "propertyNames"].includes(keyword)) continue;
+    if (keyword === "maxProperties" && countKnownKeys(error, errors) <= params["limit"]) continue;
     // For an invalid key, ajv points to the containing object, so append the key.
     const key: string | undefined = params["additionalProperty"] ?? propertyName;
     const keyPointer = key === undefined ? "" : toJsonPointer(key);
@@ -86,12 +87,23 @@ function toIssues(errors: readonly ErrorObject[], pointer: string): LocatedIssue
   return [...issues.values()];
 }
 
+/** Counts the keys of an error's object, except those that are reported as unknown. */
+function countKnownKeys({ data }: ErrorObject, errors: readonly ErrorObject[]): number {
+  const unknown = errors.filter((error) => error.keyword === "additionalProperties" && error.data === data);
+  return Object.keys(data as object).length - unknown.length;
+}
+
 /** Returns the message for a user. A schema's `errorMessage` describes the value itself, not the keys of the value. */
 function getMessage({ keyword, params, message, parentSchema = {}, data }: ErrorObject): string {
   const { errorMessage, properties = {} } = parentSchema;
   if (keyword === "required") return `"${params["missingProperty"]}" is missing`;
   if (keyword === "additionalProperties") {
-    return describeUnknownKey(params["additionalProperty"], Object.keys(properties));
+    const key: string = params["additionalProperty"];
+    // If an object chooses one of several kinds, as `tls` does, it's easy to forget the level that names the kind.
+    const kinds = parentSchema["maxProperties"] === 1 ? Object.keys(properties) : [];
+    const kind = kinds.find((name) => Object.hasOwn(properties[name].properties ?? {}, key));
+    if (kind !== undefined) return `unknown key "${key}" (did you mean "${kind}.${key}"?)`;
+    return describeUnknownKey(key, Object.keys(properties));
   }
   if (typeof errorMessage === "string") return errorMessage;
   if (keyword === "type") return describeType([params["type"]].flat(), data);

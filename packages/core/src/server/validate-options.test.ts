@@ -122,6 +122,19 @@ describe("validateOptions(options)", () => {
     ]);
   });
 
+  it("says where a misplaced key of tls belongs, and doesn't count it as a kind of certificate", () => {
+    const files = { cert: "tls.crt", key: "tls.key" };
+    for (const [tls, message] of [
+      [files, '/tls/cert: unknown key "cert" (did you mean "files.cert"?)'],
+      [{ files, ca: "ca.crt" }, '(did you mean "files.ca"?)'],
+      [{ hosts: ["a"] }, '(did you mean "development.hosts"?)'],
+      [{ certFile: "a", keyFile: "b" }, "known keys: files, development"],
+      [{ files, development: {}, ca: "ca.crt" }, "only one kind of certificate"],
+    ] as const) {
+      expect(getIssues({ tls })[0]).to.include(message);
+    }
+  });
+
   it("requires a valid CA for client certificates, and rejects names that are not a non-empty list", async () => {
     const at = "/clientCertificates";
     expect(getIssues({ clientCertificates: {} })[0]).to.include(`${at}: "ca" is missing`);
