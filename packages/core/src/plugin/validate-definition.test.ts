@@ -97,7 +97,7 @@ describe("findPluginIssues(plugin)", () => {
     ],
     "a config schema without additionalProperties": [
       { config: { type: "object" }, validate: hook },
-      'config: "additionalProperties" is missing',
+      "config: write additionalProperties: false, so that misspelled options are rejected",
     ],
     "an empty list of hooks": [{ validate: [] }, noHook],
     "a hook without a handler": [{ validate: { on: {} } }, 'validate: "handle" is missing'],

@@ -53,7 +53,10 @@ const definitionSchema = {
     description: textSchema,
     config: {
       type: "object",
-      required: ["type", "additionalProperties"],
+      required: ["type"],
+      // A key in `required` can't have its own message.
+      if: { required: ["additionalProperties"] },
+      else: { not: {}, errorMessage: "write additionalProperties: false, so that misspelled options are rejected" },
       properties: { type: { enum: ["object"] } },
     },
     reads: validatedLater,
