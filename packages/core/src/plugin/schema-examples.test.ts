@@ -29,6 +29,7 @@ const getError = (plugin: Plugin) => loadWebhooks({ "a.example.com": { plugins: 
 describe("the example in an error for a plugin's options", () => {
   for (const [config, expected] of [
     [undefined, '"names" is missing; for example config: {"names":["*"]}'],
+    [{ "limits.cpu": "2" }, '"names" is missing; for example names: ["*"]'],
     [{ names: "a" }, 'must be array, not string; for example names: ["*"]'],
     [{ names: ["invalid"] }, 'is invalid; for example names: ["*"]'],
     [{ names: ["taken"] }, 'is taken; for example names: ["*"]'],

@@ -1,7 +1,7 @@
 import jsonPatch from "fast-json-patch";
 import type { LocatedIssue } from "../errors.ts";
 import { isRecord } from "../json/values.ts";
-import type { AnyPluginDefinition } from "./define-plugin.ts";
+import type { Plugin } from "./define-plugin.ts";
 import { toJsonSchema } from "./standard-schema.ts";
 
 /** An example value from a plugin's JSON Schema, and the configuration key of this value. */
@@ -19,20 +19,32 @@ interface SchemaExample {
  */
 export function withExamples(
   issues: readonly LocatedIssue[],
-  { config: schema }: AnyPluginDefinition,
+  { definition, config }: Pick<Plugin, "definition" | "config">,
   at: string,
 ): LocatedIssue[] {
   const root = `${at}/config`;
   return issues.map((issue, index) => {
     // If a value has several issues, only the last one gets the example.
     const isLast = issues[index + 1]?.pointer !== issue.pointer;
-    if (schema === undefined || !isLast || !issue.pointer.startsWith(root)) return issue;
-    const example = findSchemaExample(toJsonSchema(schema), issue.pointer.slice(root.length));
+    if (definition.config === undefined || !isLast || !issue.pointer.startsWith(root)) return issue;
+    const schema = toJsonSchema(definition.config);
+    const pointer = issue.pointer.slice(root.length);
+    // Prefer the missing key's example, because pasting a whole configuration would drop the user's other options.
+    const missingKeyExample = pointer === "" ? findMissingKeyExample(schema, config) : undefined;
+    const example = missingKeyExample ?? findSchemaExample(schema, pointer);
     if (example === undefined) return issue;
     const { key = "config", value } = example;
     const property = /^[a-z]\w*$/i.test(key) ? key : JSON.stringify(key);
     return { ...issue, example: `${property}: ${JSON.stringify(value)}` };
   });
+}
+
+/** Returns the example of a required key, if the configuration lacks only that one. */
+function findMissingKeyExample(schema: Readonly<Record<string, unknown>>, config: unknown): SchemaExample | undefined {
+  const { required } = schema;
+  if (!isRecord(config) || !Array.isArray(required)) return undefined;
+  const [key, ...others] = (required as string[]).filter((name) => config[name] === undefined);
+  return key === undefined || others.length > 0 ? undefined : getExample(getSubschema(schema, key), key);
 }
 
 /**

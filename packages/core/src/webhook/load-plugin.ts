@@ -60,7 +60,7 @@ export async function loadPlugin(
   const { name, definition } = plugin;
   const issues = validateSchema(entrySchema, entry, at);
   const config = await loadConfig(plugin, at);
-  if ("issues" in config) return [...issues, ...withExamples(config.issues, definition, at)];
+  if ("issues" in config) return [...issues, ...withExamples(config.issues, plugin, at)];
 
   const findings: Findings = { issues: [], warnings: [] };
   const mutate = loadHooks(definition, "mutate", config.value, findings);

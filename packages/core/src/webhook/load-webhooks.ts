@@ -177,6 +177,6 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): LocatedIssu
       .filter((other) => other !== plugin)
       .map(({ name, config }) => ({ name, config }));
     const issues = runCheck(plugin.definition, "checkConflicts", [plugin.config, others], pointer);
-    return withExamples(issues, plugin.definition, pointer);
+    return withExamples(issues, plugin, pointer);
   });
 }
