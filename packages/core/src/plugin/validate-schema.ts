@@ -101,9 +101,9 @@ function getMessage({ keyword, params, message, parentSchema = {}, data }: Error
     const key: string = params["additionalProperty"];
     // If an object chooses one of several kinds, as `tls` does, it's easy to forget the level that names the kind.
     const kinds = parentSchema["maxProperties"] === 1 ? Object.keys(properties) : [];
-    const kind = kinds.find((name) => Object.hasOwn(properties[name].properties ?? {}, key));
-    if (kind !== undefined) return `unknown key "${key}" (did you mean "${kind}.${key}"?)`;
-    return describeUnknownKey(key, Object.keys(properties));
+    const kind = kinds.find((name) => properties[name].required?.includes(key));
+    const advice = kind === undefined ? "" : `; move it into "${kind}"`;
+    return describeUnknownKey(key, Object.keys(properties)) + advice;
   }
   if (typeof errorMessage === "string") return errorMessage;
   if (keyword === "type") return describeType([params["type"]].flat(), data);

@@ -125,9 +125,9 @@ describe("validateOptions(options)", () => {
   it("says where a misplaced key of tls belongs, and doesn't count it as a kind of certificate", () => {
     const files = { cert: "tls.crt", key: "tls.key" };
     for (const [tls, message] of [
-      [files, '/tls/cert: unknown key "cert" (did you mean "files.cert"?)'],
-      [{ files, ca: "ca.crt" }, '(did you mean "files.ca"?)'],
-      [{ hosts: ["a"] }, '(did you mean "development.hosts"?)'],
+      [files, '/tls/cert: unknown key "cert"; known keys: files, development; move it into "files"'],
+      [{ files, ca: "ca.crt" }, 'unknown key "ca"'],
+      [{ files: { ...files, key: "-----BEGIN PRIVATE KEY-----" } }, "/tls/files/key: must be the path to a PEM file"],
       [{ certFile: "a", keyFile: "b" }, "known keys: files, development"],
       [{ files, development: {}, ca: "ca.crt" }, "only one kind of certificate"],
     ] as const) {

@@ -39,6 +39,13 @@ const addressSchema = {
   errorMessage: "must be a DNS name or an IP address",
 } as const;
 
+/** Rejects PEM text, as `https.createServer` takes it, because the error for a missing file would print the key. */
+const pemPathSchema = {
+  ...textSchema,
+  pattern: "^(?![\\s\\S]*-----BEGIN )",
+  errorMessage: "must be the path to a PEM file",
+} as const;
+
 /** JSON Schemas of the options that `createServer` and configuration files share, except the webhooks. @internal */
 export const serverSchemas = {
   host: textSchema,
@@ -53,7 +60,7 @@ export const serverSchemas = {
       files: {
         ...closedObjectSchema,
         required: ["cert", "key"],
-        properties: { cert: textSchema, key: textSchema, ca: textSchema },
+        properties: { cert: pemPathSchema, key: pemPathSchema, ca: pemPathSchema },
       },
       development: {
         ...closedObjectSchema,
