@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
-import { createServer, type IncomingMessage } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { request } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -62,11 +62,9 @@ describe("the tests of plugins in the documentation", () => {
   });
 
   // The next tests use the plugin files that the previous test has written.
-  it("include a scanner plugin whose cache is filled by a scan that outlives its request", async () => {
-    const scanned = Promise.withResolvers<void>();
-    const scanner = createServer((_, response) => void scanned.promise.then(() => response.end('{"critical":2}')));
-    let scanCount = 0;
-    await once(scanner.on("request", () => scanCount++).listen(0, "127.0.0.1"), "listening");
+  async function startScanner(respond: (response: ServerResponse) => void) {
+    const scanner = createServer((_, response) => respond(response));
+    await once(scanner.listen(0, "127.0.0.1"), "listening");
     const file = join(folder, "docs-calling-a-service.md/image-scanner.ts");
     const { default: imageScanner } = await import(pathToFileURL(file).href);
     const url = `http://127.0.0.1:${(scanner.address() as AddressInfo).port}`;
@@ -74,6 +72,39 @@ describe("the tests of plugins in the documentation", () => {
     await writeFile(tokenFile, "secret");
     const pipeline = await createPipeline({
       webhooks: { "a.example.com": { plugins: [imageScanner({ url, tokenFile })] } },
+    });
+    return { scanner, pipeline };
+  }
+
+  it("include a scanner plugin that shares a pending scan, and retries a failed one", async () => {
+    const hung: ServerResponse[] = [];
+    let isHung = true;
+    const { scanner, pipeline } = await startScanner((response) => {
+      if (isHung) hung.push(response);
+      else response.end('{"critical":2}');
+    });
+    try {
+      const spec = { containers: [{ name: "a", image: "a:1" }] };
+      const review = () => admit(pipeline, creates({ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec }));
+      // The last review starts after the others have given up on the scan.
+      const results = [...(await Promise.all(Array.from({ length: 29 }, review))), await review()];
+      for (const { warnings } of results) expect(warnings).to.deep.equal(["a:1 was not scanned"]);
+      expect(hung.length, "open requests").to.equal(1);
+      isHung = false;
+      hung[0]?.writeHead(503).end();
+      await waitUntil(async () => !(await review()).allowed, { what: "a denial" });
+    } finally {
+      scanner.close().closeAllConnections();
+      await pipeline.close();
+    }
+  });
+
+  it("include a scanner plugin whose cache is filled by a scan that outlives its request", async () => {
+    const scanned = Promise.withResolvers<void>();
+    let scanCount = 0;
+    const { scanner, pipeline } = await startScanner((response) => {
+      scanCount++;
+      void scanned.promise.then(() => response.end('{"critical":2}'));
     });
     try {
       const containers = ["a", "b"].map((name) => ({ name, image: `${name}:1` }));
