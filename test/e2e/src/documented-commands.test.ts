@@ -49,8 +49,8 @@ const oldConfiguration = {
 
 const pages = fs
   .globSync("**/*.md", { exclude: (name) => name === "node_modules" })
-  // These pages build their own projects, in which the tests in `clone` run their commands.
-  .filter((page) => !["docs/guides/existing-project.md", "docs/guides/serve.md"].includes(page))
+  // These pages build their own projects, in which their own tests run their commands.
+  .filter((page) => !/^docs\/guides\/(?:existing-project|replace-a-webhook|serve)\.md$/.test(page))
   .toSorted();
 const documentedCommands = pages.flatMap((page) =>
   findCommands(fs.readFileSync(page, "utf8")).map((command) => ({ page, ...command })),

@@ -1,5 +1,7 @@
+import { execFile } from "node:child_process";
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
+import { promisify } from "node:util";
 import {
   type Conversion,
   createServer,
@@ -13,7 +15,7 @@ import {
 import { ensureDevelopmentCertificate } from "@gatewright/core/tls";
 import { loadConfigFile } from "@gatewright/server";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
-import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";
 import { parse } from "yaml";
@@ -42,7 +44,7 @@ describe(`a server behind the hand-written registration of ${PAGE}`, () => {
     const { caFile } = await ensureDevelopmentCertificate({ folder });
     caBundle = await readFile(caFile, "base64");
     for (const { code } of findSnippets(PAGE, await readFile(PAGE, "utf8"))) {
-      const [, file = ""] = /^\S+ (\S+)\n/.exec(code) ?? [];
+      const [, file = "print-rules.sh"] = /^\S+ (\S+)\n/.exec(code) ?? [];
       await writeFile(join(folder, file), code.replace("/tmp/k8s-webhook-server/serving-certs", folder));
     }
     documented = await loadConfigFile(join(folder, "gatewright.config.ts"));
@@ -96,6 +98,16 @@ describe(`a server behind the hand-written registration of ${PAGE}`, () => {
     expect((await createAutoscaler("v1", 11)).text).to.include("must be at most 10");
     expect((await createAutoscaler("v1", 10)).status).to.equal(201);
     expect(logged).to.equal("");
+  });
+
+  it("prints the rules that the plugins need", async () => {
+    await start();
+    await register();
+    const PATH = [dirname((await findControlPlane()).kubectl), process.env["PATH"]].join(delimiter);
+    const options = { cwd: folder, env: { ...process.env, PATH, KUBECONFIG: plane.kubeconfig } };
+    const { stdout } = await promisify(execFile)("sh", ["-e", "print-rules.sh"], options);
+    const [rule] = parse(await readFile(join(folder, "registration.yaml"), "utf8")).webhooks[0].rules;
+    expect(parse(stdout).items[0].webhooks[0].rules[0]).to.deep.include(rule);
   });
 
   for (const [registered, configured] of [
