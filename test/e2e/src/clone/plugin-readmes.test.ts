@@ -42,6 +42,22 @@ describe("the first steps in a reference plugin's README", () => {
         "gatewright.yaml": `${yaml}\n${/deployment: \{ name: \S+ \}/.exec(page)?.[0]}`,
       });
       await machine.sh("npx --no-install gatewright manifests --image registry.example.com/gatewright:1");
+      const [skip] = /--skip GWD[^`]+/.exec(page) ?? [];
+      if (skip !== undefined) await machine.sh(`npx --no-install gatewright doctor -c gatewright.yaml ${skip}`);
     });
   }
+
+  it("etcd-leader-guard: generate the manifests for the namespace of the copied Secret", async () => {
+    const file = "packages/plugin-etcd-leader-guard/README.md";
+    const page = toUnreleased(readFileSync(file, "utf8"));
+    const findBlock = (type: string) => findSnippets(file, page).find(({ language }) => language === type)?.code ?? "";
+    await machine.sh(/(?<=`)npm init[^`]+/.exec(page)?.[0] ?? expect.fail("no npm init"));
+    const packages = findBlock("sh").match(/(?<= )@?gatewright\S*/g);
+    await machine.expectVendor(`. ${packages?.join(" ")}`);
+    writeFiles(machine.repository, {
+      "gatewright.yaml": `${findBlock("yaml")}\n${/deployment: \{ name: \S+ \}/.exec(page)?.[0]}`,
+    });
+    const manifests = await machine.sh("npx --no-install gatewright manifests --image registry.example.com/a:1");
+    expect(manifests).to.include(`namespace: ${/kubectl create namespace (\S+)/.exec(page)?.[1]}\n`);
+  });
 });

@@ -128,11 +128,11 @@ describe("the opening of each reference plugin's README", () => {
       const commands = findBlock(GUARD, "sh", "create secret");
       // The CA is in a second Secret, so the unchanged commands must not create a copy, or print the private key.
       expect(await shell(commands)).not.to.include(readFileSync(client.keyFile, "base64"));
-      expect((await plane.request("/api/v1/namespaces/my-webhook-system/secrets")).body.items).to.deep.equal([]);
+      expect((await plane.request("/api/v1/namespaces/etcd-leader-guard-system/secrets")).body.items).to.deep.equal([]);
       await shell(commands.replace(/etcd-client(?=.*\.data "ca\.crt")/, "etcd-ca"));
       // Mount the Secret, as a kubelet would.
       const [{ secret, path }] = parse(findBlock(GUARD, "yaml", "volumes")).volumes;
-      const { data } = (await plane.request(`/api/v1/namespaces/my-webhook-system/secrets/${secret}`)).body;
+      const { data } = (await plane.request(`/api/v1/namespaces/etcd-leader-guard-system/secrets/${secret}`)).body;
       for (const [key, value] of Object.entries<string>(data)) await writeFile(join(project, key), value, "base64");
       const [tls] = findBlock(GUARD, "yaml", "caFile").replaceAll(path, project).split("\n");
       await deploy(findBlock(GUARD, "ts").replace("members }", `members, ${tls} }`), "ts", secured);
