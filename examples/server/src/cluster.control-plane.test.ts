@@ -60,10 +60,11 @@ describe("examples/server/README.md, with a real API server", () => {
     await demo.end();
   });
 
-  it("shows the real output of its kubectl commands", async () => {
-    await folder.start(["--kubeconfig", plane.kubeconfig, "--host", "127.0.0.1"]);
+  it("shows the real output of its kubectl commands, and deletes only what the demo created", async () => {
+    const demo = await folder.start(["--kubeconfig", plane.kubeconfig, "--host", "127.0.0.1"]);
     const steps = await readSteps();
-    const [register, unregister, ...examples] = steps.filter(({ command }) => command.startsWith("kubectl"));
+    const [register, ...examples] = steps.filter(({ command }) => command.startsWith("kubectl"));
+    const [unregister, cleanUp] = examples.splice(-2);
     expect(register?.command).to.include("kubectl apply");
     expect(unregister?.command).to.include("kubectl delete");
     const registered = await shell(register?.command ?? "");
@@ -74,6 +75,19 @@ describe("examples/server/README.md, with a real API server", () => {
       const seen = await shell(command);
       if (shown !== undefined) expect(seen, command).to.equal(shown);
     }
-    expect(await shell(unregister?.command ?? "")).to.match(/deleted\n.*deleted\n/);
+    expect(await shell(unregister?.command ?? "")).to.match(/^(?:.* deleted\n)+$/);
+    // The server deletes the namespace's approval a moment after the namespace is gone.
+    await waitUntil(async () => !(await shell("kubectl get roles --all-namespaces")).includes("gatewright-approval"));
+    await demo.end();
+    await shell("kubectl create quota mine --hard pods=1");
+    await shell(cleanUp?.command ?? "");
+    expect(await shell("kubectl get resourcequotas --all-namespaces --output name")).to.equal("resourcequota/mine\n");
+    const kinds = [
+      "namespaces,leases,limitranges,roles,rolebindings,clusterroles,clusterrolebindings",
+      "mutatingwebhookconfigurations,validatingwebhookconfigurations",
+    ];
+    const remaining = await shell(`kubectl get ${kinds.join()} --all-namespaces --output wide`);
+    expect(remaining).to.include("namespace/default");
+    expect(remaining.match(/^.*(?:gatewright|alice).*/gm) ?? []).to.deep.equal([]);
   });
 });

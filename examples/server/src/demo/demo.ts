@@ -150,7 +150,8 @@ async function showRegistration({ endpoints, port, caFile = "" }: Server, host: 
   console.log(`
 The cluster does not call this server yet.
 Register the webhooks:        kubectl apply -f ${formatPath(file)}
-Remove them before you stop:  kubectl delete -f ${formatPath(file)}`);
+Remove them before you stop:  kubectl delete -f ${formatPath(file)}
+The quotas stay until you delete them: see "Cleaning up" in examples/server/README.md`);
 }
 
 function exitWithError(error: unknown): never {
