@@ -56,14 +56,21 @@ async function run(terminal: Terminal, options: CreateClientOptions): Promise<vo
   const { ca, files } = await createClientFiles(host, nodeFolder, notAfter);
   const { writeFiles } = await import("../files/write-files.ts");
   await writeFiles(terminal, outputDir, files, { isPrivate: true });
+  // A YAML file is part of the manifests, but a module is part of the image.
+  const isModule = /\.[cm]?[jt]s$/.test(config);
+  const rollOut = isModule
+    ? "build and push an image with a new tag, and apply the manifests with that image"
+    : "and apply the manifests again";
   terminal.stderr.write(`
 The certificate is valid for calls to ${host} until ${notAfter.toISOString().slice(0, 10)}.
 1. Copy both files to ${nodeFolder} on every control plane node.
 2. Restart every kube-apiserver with --admission-control-config-file=${nodeFolder}/admission.yaml
-3. After that, add clientCertificates to ${config}, and apply the manifests again:
+3. After that, add clientCertificates to ${config}, ${rollOut}:
 
 `);
-  terminal.stdout.write(formatYaml({ clientCertificates: { ca } }));
+  terminal.stdout.write(
+    isModule ? `clientCertificates: {\n  ca: \`${ca}\`,\n},\n` : formatYaml({ clientCertificates: { ca } }),
+  );
 }
 
 /** Returns the host at which kube-apiserver calls the webhooks, such as `gatewright.gatewright-system.svc`. */

@@ -1,5 +1,7 @@
+import { X509Certificate } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { loadConfigFile } from "@gatewright/server";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
@@ -41,6 +43,27 @@ describe("gatewright certs create-client", () => {
     expect(result.code, result.err).to.equal(0);
     const kubeconfig: unknown = parse(await readFile(join(folder.path(), "helm/kubeconfig.yaml"), "utf8"));
     expect(kubeconfig).to.have.nested.property("users[0].name", "hook.platform.svc");
+  });
+
+  for (const extension of ["mts", "mjs"]) {
+    it(`prints code for a .${extension} configuration, and asks for a new image`, async () => {
+      const toModule = (setting: string) => `
+        import runAsNonRoot from "${import.meta.resolve("@gatewright/plugin-run-as-nonroot")}";
+        import { defineConfig } from "${import.meta.resolve("@gatewright/server")}";
+        export default defineConfig({ ${setting} webhooks: { "pods.example.com": { plugins: [runAsNonRoot()] } } });`;
+      const file = await folder.write(`before.${extension}`, toModule(""));
+      const { out, err } = await run(["create-client", "-c", file, "--output-dir", extension]);
+      expect(err).to.include("an image with a new tag");
+      const { clientCertificates } = await loadConfigFile(await folder.write(`after.${extension}`, toModule(out)));
+      expect(new X509Certificate(clientCertificates?.ca ?? "").subject).to.include("Gatewright clients");
+    });
+  }
+
+  it("prints YAML for a YAML configuration, which needs no new image", async () => {
+    await folder.write("client.yaml", "deployment: {}");
+    const { out, err } = await run(["create-client", "-c", "client.yaml", "--output-dir", "yaml"]);
+    expect(parse(out)).to.have.nested.property("clientCertificates.ca").that.includes("BEGIN CERTIFICATE");
+    expect(err).to.include("add clientCertificates to client.yaml, and apply the manifests again");
   });
 
   it("never overwrites a file", async () => {
