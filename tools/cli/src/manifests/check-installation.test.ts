@@ -154,6 +154,16 @@ ${WEBHOOKS}`);
       });
     }
 
+    it("is reported together with the other settings that it needs", async () => {
+      const getAdvice = async (text: string) =>
+        /: set (.*) to let/.exec((await run(text + deployment + WEBHOOKS)).err)?.[1]?.split(" and ") ?? [];
+      const tls = FILES.replace("cert:", "ca: /etc/files/ca.crt, cert:");
+      const advice = await getAdvice(tls);
+      const { code, err } = await run(`${advice.join("\n")}\n${tls}${deployment}${WEBHOOKS}`);
+      expect(code, err).to.equal(0);
+      expect(await getAdvice(`${FILES}cluster: {}\n`)).to.deep.equal(["registration: {}", "tls.files.ca"]);
+    });
+
     it("is automatic with cert-manager, which also adds its alerts", async () => {
       const monitored = "metrics: { port: 9090 }\ndeployment: { image: a/b:1, prometheusRule: { enabled: true } }";
       const { out } = await run(CERT_MANAGER + monitored + WEBHOOKS);

@@ -40,10 +40,13 @@ export function checkInstallation(
   checkAddresses(file, error, warn);
   checkCertificateAndFiles(file, error);
   if (file.registration === undefined) {
+    const settings = ["registration: {}"];
+    if (file.cluster === undefined) settings.push("cluster: { inCluster: true }");
+    if (file.tls?.files !== undefined && file.tls.files.ca === undefined) settings.push("tls.files.ca");
     error(
       "/registration",
-      "is missing, so nothing would call the server: set registration: {} to let the server register its webhooks, " +
-        "or registration: false if you register them yourself",
+      `is missing, so nothing would call the server: set ${settings.join(" and ")} to let the server register its ` +
+        "webhooks, or registration: false if you register them yourself",
     );
   }
   // The loader accepts this, so that commands that start no server, such as `review` and `unregister`, still work.
