@@ -96,6 +96,15 @@ describe("the documented commands that delete objects", () => {
     expect(await listRbac()).to.deep.equal(others);
   });
 
+  it("disable the webhooks with the CLI's field manager, because Flux reverts kubectl's changes", async () => {
+    await apply(await generate("gatewright", 1));
+    await shell(await findBlock("docs/deploying.md", "unregistered=true"));
+    const fields = `jsonpath='{.metadata.managedFields[?(@.manager=="gatewright-cli")].fieldsV1}'`;
+    expect(await shell(`kubectl get deployment gatewright ${IN_NAMESPACE} --output ${fields}`)).to.include(
+      "gatewright.dev/unregistered",
+    );
+  });
+
   it("can uninstall the server without its namespace", async () => {
     const manifests = await generate("gatewright", 1);
     await apply(manifests);

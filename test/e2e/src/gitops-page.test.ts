@@ -203,6 +203,21 @@ describe(PAGE, () => {
     await untilDenied();
   });
 
+  it("works with the AKS command of docs/registration.md, which needs no mutating configuration", async () => {
+    const kind = "ValidatingWebhookConfiguration";
+    for (const name of [NAME, "other"]) {
+      await kubectl(
+        "create -f -",
+        JSON.stringify({ apiVersion: "admissionregistration.k8s.io/v1", kind, metadata: { name } }),
+      );
+    }
+    const snippets = findSnippets("registration.md", readFileSync("docs/registration.md", "utf8"));
+    const command = snippets.find(({ code }) => code.includes("admissions.enforcer"))?.code ?? "";
+    await sh(command.replace("gatewright", NAME));
+    expect((await getObject(`${kind}/${NAME}`)).metadata.annotations).to.have.keys("admissions.enforcer/disabled");
+    expect((await getObject(`${kind}/other`)).metadata).not.to.have.property("annotations");
+  });
+
   it("can be added to an installation with a self-managed certificate, and no call fails", async () => {
     await sync(config.replace(/^ +tls: .*\n/m, ""));
     const stopOldPod = await startPod("old");

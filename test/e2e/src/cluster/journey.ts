@@ -576,7 +576,7 @@ describe("Gatewright in a cluster", function () {
     };
     await runInOutage("gatewright unregister");
     await runInOutage(`
-      kubectl annotate --overwrite deployment gatewright --namespace ${namespace} gatewright.dev/unregistered=true
+      kubectl annotate --overwrite deployment gatewright --namespace ${namespace} gatewright.dev/unregistered=true --field-manager=gatewright-cli
       kubectl delete mutatingwebhookconfiguration,validatingwebhookconfiguration gatewright --ignore-not-found`);
   }, ["failed", "unreviewed"]);
 
