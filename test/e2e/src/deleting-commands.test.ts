@@ -105,6 +105,23 @@ describe("the documented commands that delete objects", () => {
     );
   });
 
+  it("stop tenants from creating and labeling namespaces before namespace-tenancy is uninstalled", async () => {
+    await apply(await findBlock("packages/plugin-namespace-tenancy/README.md", "name: own-namespace"));
+    await shell(`
+      kubectl create namespace team-amy
+      kubectl create clusterrolebinding tenants --clusterrole create-namespaces --user amy
+      kubectl create rolebinding owner --clusterrole admin --user amy --namespace team-amy`);
+    const flags = "--as amy --dry-run=server --output name";
+    const attempt = () =>
+      shell(`
+        kubectl create namespace monitoring ${flags}
+        kubectl label namespace team-amy pod-security.kubernetes.io/enforce=privileged ${flags}
+        kubectl create configmap app --namespace team-amy ${flags}`);
+    await waitUntil(async () => (await attempt()) === "namespace/monitoring\nnamespace/team-amy\nconfigmap/app");
+    await shell(await findBlock("docs/deploying.md", "own-namespace"));
+    await waitUntil(async () => (await attempt()) === "configmap/app");
+  });
+
   it("can uninstall the server without its namespace", async () => {
     const manifests = await generate("gatewright", 1);
     await apply(manifests);
