@@ -183,9 +183,9 @@ describe(PAGE, () => {
   }
 
   /** Returns `denied`, or else the API server's response. */
-  async function createForbiddenPod(): Promise<string> {
+  async function createForbiddenPod(namespace = "default"): Promise<string> {
     const body = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx:latest" }] } };
-    const { text } = await plane.request("/api/v1/namespaces/default/pods?dryRun=All", { body });
+    const { text } = await plane.request(`/api/v1/namespaces/${namespace}/pods?dryRun=All`, { body });
     return text.includes("denied the request") ? "denied" : text;
   }
 
@@ -195,12 +195,15 @@ describe(PAGE, () => {
       timeoutMs: TIMEOUT_MS,
     });
 
-  it("has a configuration whose chart enforces its policy by itself", async () => {
+  it("has a configuration whose chart enforces its policy by itself, except on the GitOps tool", async () => {
     await sync(config);
     await issueCertificate();
     await startPod("first");
     await completeRollout();
     await untilDenied();
+
+    await kubectl("create namespace argocd");
+    expect(JSON.parse(await createForbiddenPod("argocd"))).to.include({ kind: "Pod" });
   });
 
   it("works with the AKS command of docs/registration.md, which needs no mutating configuration", async () => {
