@@ -138,11 +138,12 @@ export class InstalledTenancy {
   async replace(
     mode: "enforce" | "warn" | "audit" | "exception" | "no plugin",
     excludedNamespace?: string,
+    allowedNames = ["*"],
   ): Promise<void> {
     await this.#server?.close();
     const exceptions = [{ namespace: "*", reason: "a test", until: "2999-01-01" }];
     const settings = mode === "exception" ? { exceptions } : { enforcement: mode };
-    const plugin = { plugin: namespaceTenancy({ allowedNames: ["*"] }), ...settings } as PluginEntry;
+    const plugin = { plugin: namespaceTenancy({ allowedNames }), ...settings } as PluginEntry;
     const plugins = mode === "no plugin" ? [denyLabeled()] : [denyLabeled(), plugin];
     const nameNotIn = { key: "kubernetes.io/metadata.name", operator: "NotIn" } as const;
     const namespaceSelector = { matchExpressions: [{ ...nameNotIn, values: [excludedNamespace ?? ""] }] };

@@ -86,4 +86,14 @@ describe("namespace-tenancy's allowedNames", () => {
     });
     expect([...statuses]).to.deep.equal([409, 403]);
   });
+
+  it("removes the owners of another name that a tenant took in warn mode", async () => {
+    await tenancy.replace("warn", undefined, ["team-*"]);
+    for (const name of ["team-early", "nina-early"]) expect(await create("nina", { name })).to.include({ status: 201 });
+    await tenancy.replace("enforce", undefined, ["team-*"]);
+    const getOwners = async (name: string) =>
+      (await tenancy.plane.request(`${NAMESPACES}/${name}`)).body.metadata.annotations[OWNERS];
+    await waitUntil(async () => (await getOwners("nina-early")) === "", { what: "the owners to be removed" });
+    expect(await getOwners("team-early")).to.equal('["nina"]');
+  });
 });
