@@ -17,6 +17,7 @@ const lists = definePlugin({
     properties: {
       names: { type: "array", items: { type: "string" }, examples: [["*"]] },
       "limits.cpu": { type: "string", examples: ["1"] },
+      size: { type: "string", examples: [1n] },
     },
   },
   checkConfig: ({ names }) => report(names, "invalid"),
@@ -39,6 +40,18 @@ describe("the example in an error for a plugin's options", () => {
       expect(await getError(lists(config as never))).to.include(`${expected} [GW_CONFIG_INVALID]`);
     });
   }
+
+  it("is omitted if it isn't JSON", async () => {
+    expect(await getError(lists({ names: [], size: [] } as never))).to.include("not array [GW_CONFIG_INVALID]");
+  });
+
+  it("doesn't ask for a key that the schema has renamed", async () => {
+    const config = z.object({ max: z.number().meta({ examples: [3] }) }).transform(({ max }) => ({ limit: max }));
+    const checkConflicts = () => [{ path: [], message: "is taken" }];
+    const plugin = definePlugin({ name: "counts", config, checkConflicts, validate });
+    const error = await getError(plugin({ max: 1 }));
+    expect(error).to.include("is taken").and.not.include("max: 3");
+  });
 
   it("can come from a Standard Schema", async () => {
     const config = z.object({ max: z.number().meta({ examples: [3] }) });

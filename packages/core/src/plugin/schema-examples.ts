@@ -35,7 +35,12 @@ export function withExamples(
     if (example === undefined) return issue;
     const { key = "config", value } = example;
     const property = /^[a-z]\w*$/i.test(key) ? key : JSON.stringify(key);
-    return { ...issue, example: `${property}: ${JSON.stringify(value)}` };
+    try {
+      return { ...issue, example: `${property}: ${JSON.stringify(value)}` };
+    } catch {
+      // An example that isn't JSON, such as a BigInt, must not hide the issue.
+      return issue;
+    }
   });
 }
 

@@ -177,6 +177,7 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): LocatedIssu
       .filter((other) => other !== plugin)
       .map(({ name, config }) => ({ name, config }));
     const issues = runCheck(plugin.definition, "checkConflicts", [plugin.config, others], pointer);
-    return withExamples(issues, plugin, pointer);
+    // Omit the configuration, because a key that its schema has renamed would look missing.
+    return withExamples(issues, { definition: plugin.definition, config: undefined }, pointer);
   });
 }
