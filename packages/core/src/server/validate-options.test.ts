@@ -127,7 +127,9 @@ describe("validateOptions(options)", () => {
     for (const [tls, message] of [
       [files, '/tls/cert: unknown key "cert"; known keys: files, development; move it into "files"'],
       [{ files, ca: "ca.crt" }, 'unknown key "ca"'],
-      [{ files: { ...files, key: "-----BEGIN PRIVATE KEY-----" } }, "/tls/files/key: must be the path to a PEM file"],
+      [{ files: { ...files, key: "-----BEGIN PRIVATE KEY-----" } }, "path to a PEM file"],
+      [{ files: { ...files, key: btoa("-----BEGIN PRIVATE KEY-----") } }, "path to a PEM file"],
+      [{ files: { ...files, key: new URL("file:///tls.key") } }, "/tls/files/key: must be a string"],
       [{ certFile: "a", keyFile: "b" }, "known keys: files, development"],
       [{ files, development: {}, ca: "ca.crt" }, "only one kind of certificate"],
     ] as const) {

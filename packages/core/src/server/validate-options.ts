@@ -39,11 +39,11 @@ const addressSchema = {
   errorMessage: "must be a DNS name or an IP address",
 } as const;
 
-/** Rejects PEM text, as `https.createServer` takes it, because the error for a missing file would print the key. */
+/** Rejects PEM text, also in a Secret's base64, because the error for a missing file would print the key. */
 const pemPathSchema = {
   ...textSchema,
-  pattern: "^(?![\\s\\S]*-----BEGIN )",
-  errorMessage: "must be the path to a PEM file",
+  pattern: "^(?!LS0tLS1CRUdJTi|[\\s\\S]*-----BEGIN )",
+  errorMessage: "must be a string with the path to a PEM file",
 } as const;
 
 /** JSON Schemas of the options that `createServer` and configuration files share, except the webhooks. @internal */
