@@ -27,6 +27,8 @@ const namespace = (name: string, metadata = {}): KubernetesObject => ({
   metadata: { name, ...metadata },
 });
 const old = namespace("old", { creationTimestamp: "2026-01-01T00:00:00Z" });
+// The plugin starts after its cluster, so with the current time, this would count as old if the second had changed.
+const newNamespace = namespace("new", { creationTimestamp: "2999-01-01T00:00:00Z" });
 const configMap = (within: string, name = "a") => object("ConfigMap", name, within);
 const quota = object("ResourceQuota", "gatewright-quota", "old", { spec: { hard: { pods: "1" } } });
 const withLimits = <const Limits extends object[]>(...limits: Limits) => ({
@@ -45,7 +47,7 @@ PluginTester.run("namespace-quota", plugin, {
     },
     {
       name: "the creation of kube-root-ca.crt in a new namespace",
-      cluster: () => createFakeCluster({ objects: [namespace("new")] }),
+      cluster: () => createFakeCluster({ objects: [newNamespace] }),
       request: creates(configMap("new", "kube-root-ca.crt")),
     },
     {
@@ -86,14 +88,14 @@ PluginTester.run("namespace-quota", plugin, {
   denies: [
     {
       name: "a write in a new namespace whose quota is not active yet",
-      cluster: () => createFakeCluster({ objects: [namespace("new")] }),
+      cluster: () => createFakeCluster({ objects: [newNamespace] }),
       request: creates(configMap("new")),
       message: 'the quota of namespace "new" is not active yet. Try again',
       code: 429,
     },
     {
       name: "an administrator's write in a new namespace whose quota is not active yet",
-      cluster: () => createFakeCluster({ objects: [namespace("new")] }),
+      cluster: () => createFakeCluster({ objects: [newNamespace] }),
       request: creates(configMap("new"), { user: "root", groups: ["system:masters"] }),
       message: 'the quota of namespace "new" is not active yet. Try again',
       code: 429,
