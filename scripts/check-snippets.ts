@@ -41,7 +41,7 @@ const STANDALONE_PLUGINS = ["inject-sidecar", "required-labels", "matching-nodes
 
 /** Matches the tests of this repository, as opposed to example tests, and a template that compiles only in a project. */
 const NOT_AN_EXAMPLE =
-  /\.(?:control-plane|slow)\.test\.ts$|^examples\/recipes\/test\/|^examples\/server\/.*\.test\.ts$|\/_[^/]+$/;
+  /\.(?:control-plane|slow)\.test\.ts$|^examples\/(?:recipes|server)\/test\/|^examples\/server\/.*\.test\.ts$|\/_[^/]+$/;
 
 const TSCONFIG = {
   extends: relative(OUTPUT_FOLDER, "tsconfig.base.json"),
@@ -98,6 +98,8 @@ function writeSnippet({ file, line, code }: Snippet): string {
 
 rmSync(OUTPUT_FOLDER, { recursive: true, force: true });
 linkPackages();
+// This page tells its readers to copy the file that its snippet imports.
+cpSync("examples/server/src/webhooks.ts", join(OUTPUT_FOLDER, "examples__server__README.md/webhooks.ts"));
 writeFileSync(join(OUTPUT_FOLDER, "tsconfig.json"), JSON.stringify(TSCONFIG));
 
 const errors: string[] = [];

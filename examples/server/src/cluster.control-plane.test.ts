@@ -9,7 +9,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { type Folder, openFolder } from "./test-process.test.ts";
+import { type Folder, openFolder } from "../test/server-process.ts";
 
 const EXAMPLE = fileURLToPath(new URL("../", import.meta.url));
 const run = promisify(execFile);

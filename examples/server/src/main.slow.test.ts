@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
-import { type Folder, openFolder } from "./test-process.test.ts";
+import { type Folder, openFolder } from "../test/server-process.ts";
 
 const run = promisify(execFile);
 

@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { findControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { type Folder, openFolder } from "./test-process.test.ts";
+import { type Folder, openFolder } from "../test/server-process.ts";
 
 describe("the example server without kube-controller-manager, as on macOS", () => {
   let folder: Folder;

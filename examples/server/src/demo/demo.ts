@@ -1,6 +1,4 @@
-import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import type { Server } from "@gatewright/core";
 import { webhookConfigurations } from "@gatewright/kubernetes";
@@ -10,11 +8,12 @@ import {
   registerServer,
   startControlPlane,
 } from "@gatewright/testing/control-plane";
+import type { Settings } from "../webhooks.ts";
 import { type Arguments, parseArguments } from "./arguments.ts";
 import { startEtcdPods } from "./etcd-pods.ts";
-import { getInspectorUrl } from "./inspector-url.ts";
 import { prepareLeaseNamespace } from "./lease-namespace.ts";
 import { MISSING_CONTROLLERS_NOTICE, standInForControllers } from "./missing-controllers.ts";
+import { probePort } from "./ports.ts";
 import { sendSamples } from "./samples.ts";
 import { formatPath, quote } from "./shell.ts";
 import { takeTour } from "./tour.ts";
@@ -25,15 +24,14 @@ export interface Demo {
   readonly cluster: Arguments["cluster"];
   /** Lets the server reconcile with a kubeconfig. Set only if no other server runs the plugins in that cluster. */
   readonly leaderElection?: { readonly namespace: string };
-  /** The client URLs of etcd, by the names of their Pods. */
-  readonly etcdMembers?: Record<string, string>;
+  readonly etcd?: Settings["etcd"];
   /** The address on which the server listens. */
   readonly host: string;
   readonly port: number;
   /** The names by which callers reach the server. */
   readonly certificateHosts: string[];
-  /** Demonstrates the plugins. Exits if the server failed to start. */
-  show(server: Server | undefined): Promise<void>;
+  /** Demonstrates the plugins. */
+  show(server: Server, inspectorUrl: string): Promise<void>;
 }
 
 const LOCAL_HOSTS = ["localhost", "127.0.0.1", "::1"];
@@ -59,16 +57,14 @@ export async function startDemo(): Promise<Demo> {
 
 /** Fails before the control plane is started, and with advice that fits `npm start`. */
 async function assertPortIsFree(port: number): Promise<void> {
-  const probe = createServer().listen(port, "127.0.0.1");
   try {
-    await once(probe, "listening");
+    await probePort(port);
   } catch (cause) {
     // Leave other errors to the server, which may listen on another address.
     if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") return;
     const advice = "stop the process that is using it, or use another port: PORT=9443 npm start";
     throw new Error(`cannot listen: ${(cause as Error).message}; ${advice}`, { cause });
   }
-  await once(probe.close(), "close");
 }
 
 /** Starts an API server, and an etcd cluster for etcd-leader-guard. Both stop when this process exits. */
@@ -82,12 +78,11 @@ async function startWithTour({ port }: Arguments): Promise<Demo> {
   return {
     cluster: { kubeconfig: plane.kubeconfig },
     leaderElection: { namespace: "default" },
-    etcdMembers: etcd.clientUrls,
+    etcd: { name: "demo", namespace: "etcd", members: etcd.clientUrls },
     host: "127.0.0.1",
     port,
     certificateHosts: LOCAL_HOSTS,
-    async show(server) {
-      if (server === undefined) process.exit();
+    async show(server, inspectorUrl) {
       // Exit explicitly, because the loops that poll the etcd Pods keep the event loop alive.
       for (const signal of ["SIGINT", "SIGTERM"]) {
         // Keep listening, because npm can deliver one Ctrl-C twice.
@@ -107,8 +102,8 @@ async function startWithTour({ port }: Arguments): Promise<Demo> {
 Try it yourself:  export KUBECONFIG=${quote(plane.kubeconfig)} PATH=${path}
                   kubectl run mine --image=nginx:1.29 --output=yaml | grep runAs
                   kubectl delete namespace team-a --as=bob
-Each review:      ${getInspectorUrl()}
-The code:         examples/server/src/main.ts
+Each review:      ${inspectorUrl}
+The code:         examples/server/src/webhooks.ts
 Press Ctrl-C to stop.`);
     },
   };
@@ -122,14 +117,13 @@ function startWithSamples({ port, cluster, host }: Arguments): Demo {
     host: cluster ? "0.0.0.0" : "127.0.0.1",
     port,
     certificateHosts: cluster ? [...LOCAL_HOSTS, host] : LOCAL_HOSTS,
-    async show(server) {
-      if (server === undefined) process.exit();
+    async show(server, inspectorUrl) {
       const { url, endpoints, caFile, metricsPort } = server;
       console.log(`\nGatewright listens on ${url}`);
       for (const { path, plugins } of endpoints) console.log(`  ${path}: ${plugins.join(", ")}`);
       if (caFile !== undefined) console.log(`  CA file: ${formatPath(caFile)}`);
       if (metricsPort) console.log(`  metrics: http://127.0.0.1:${String(metricsPort)}/metrics`);
-      console.log(`  each review: ${getInspectorUrl()}`);
+      console.log(`  each review: ${inspectorUrl}`);
       await sendSamples(server).catch(exitWithError);
       if (cluster) await showRegistration(server, host).catch(exitWithError);
       console.log("\nPress Ctrl-C to stop.");

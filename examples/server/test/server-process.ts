@@ -1,5 +1,4 @@
 // Runs the example server as a user does, in its own process and folder.
-// This helper has no tests. Its suffix keeps it out of the build: see `exclude` in tsconfig.json.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, realpath, rm } from "node:fs/promises";
@@ -7,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const MAIN = fileURLToPath(new URL("./main.ts", import.meta.url));
+const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
 
 export interface Ended {
   readonly code: number | null;

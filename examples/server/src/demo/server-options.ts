@@ -1,0 +1,32 @@
+import type { ServerOptions } from "@gatewright/core";
+import { withInspector } from "@gatewright/inspector";
+import { connectCluster } from "@gatewright/kubernetes";
+import { defineWebhooks } from "../webhooks.ts";
+import type { Demo } from "./demo.ts";
+import { probePort } from "./ports.ts";
+
+const quotaRules = [
+  { match: { names: ["team-*"] }, quota: { configmaps: 1, pods: 10 } },
+  // Tenants can only create team-*. This catch-all rule covers the other namespaces, such as an administrator's.
+  { quota: { configmaps: 100, pods: 500 } },
+];
+
+/** Combines the example's webhooks with settings that only suit a laptop. */
+export async function getServerOptions(demo: Demo): Promise<{ options: ServerOptions; inspectorUrl: string }> {
+  const webhooks = defineWebhooks({ quotaRules, etcd: demo.etcd });
+  const options: ServerOptions = {
+    // Only run-as-nonroot works without a cluster.
+    webhooks: demo.cluster ? webhooks : { "pods.gatewright.dev": webhooks["pods.gatewright.dev"] },
+    host: demo.host,
+    port: demo.port,
+    tls: { development: { hosts: demo.certificateHosts } },
+    metrics: { host: "127.0.0.1", port: 0 },
+    log: "warn",
+    // Ctrl-C stops the server at once. In a cluster, this would drop requests at every restart.
+    shutdown: { gracePeriodSeconds: 0 },
+  };
+  if (demo.cluster) options.cluster = () => connectCluster(demo.cluster);
+  if (demo.leaderElection) options.leaderElection = demo.leaderElection;
+  const port = await probePort(0);
+  return { options: withInspector(options, port), inspectorUrl: `http://127.0.0.1:${String(port)}` };
+}
