@@ -212,7 +212,8 @@ describe("docs/guides/debugging.md", () => {
   });
 
   it("stops at a breakpoint in a unit test", async () => {
-    const waitForOutput = start(["--inspect-port=0", ...toArguments(readCommands(page, "npx node")[0]).slice(1)]);
+    const [, command = ""] = readCommands(page, "npx -c 'node")[0].split("'");
+    const waitForOutput = start(["--inspect-port=0", ...toArguments(command)]);
     const { send, waitForMessage } = await attach(await waitForOutput(/(ws:\S+)\n/));
     await send("Runtime.runIfWaitingForDebugger");
     await waitForMessage("Debugger.paused");

@@ -1,4 +1,4 @@
-/** Measures a rate that real webhooks get. The JIT compiler barely warms up, and timers count as much as reviews. */
+/** Measures a low request rate. The JIT compiler barely warms up, and timers count as much as reviews. */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";

@@ -74,7 +74,7 @@ describe("docs/tutorial.md", () => {
     const file = join(reader.project, "plugins/database.ts");
     const plugin = readFileSync(file, "utf8");
     writeFileSync(file, plugin.replace("if (spec) ", ""));
-    const output = await reader.sh("npx node --test || true");
+    const output = await reader.sh("npx -c 'node --test' || true");
     writeFileSync(file, plugin);
     expect(output).to.include("missing spec");
   });

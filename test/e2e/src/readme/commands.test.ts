@@ -161,7 +161,7 @@ describe("the commands of README.md", () => {
     const [, main = ""] = /```ts\n(\/\/ main\.ts\n.*?)```/s.exec(readme) ?? [];
     const mainOnFreePort = main.replace("serve({ ", "serve({ port: 0, shutdown: { gracePeriodSeconds: 0 }, ");
     writeFileSync(join(project, "main.ts"), mainOnFreePort);
-    const [command = ""] = /(?<=`)npx node main\.ts(?=`)/.exec(readme) ?? [];
+    const [command = ""] = /(?<=`)npx -c 'node main\.ts'(?=`)/.exec(readme) ?? [];
     const [url] = /https:[^"]+/.exec((await start(command, "listening")).output.replace(/.*"url"/s, "")) ?? [];
     const webhook = {
       name: "labels.example.com",
