@@ -20,7 +20,7 @@ allowBuilds:
   # Its script only warns of version schemes.
   protobufjs: false
 
-# The version of the devDependency `node`, which runs all scripts. Otherwise, pnpm compares
+# The version of the optional dependency `node`, which runs all scripts. Otherwise, pnpm compares
 # `engines` with the Node that only starts the installation, and warns for each package on Node 20.
 nodeVersion: 24.24.0
 

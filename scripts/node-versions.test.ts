@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { nodeVersions } from "./node-versions.ts";
+import { hasPinnedNode, nodeVersions } from "./node-versions.ts";
 import { listSourceFiles } from "./source-files.ts";
 
 const { oldest, newest } = nodeVersions;
@@ -23,7 +23,9 @@ function findMatches(pattern: string, paths: RegExp): string[] {
 }
 
 describe("the Node.js that we develop on, and pin in generated projects", () => {
-  it("doesn't confuse keys with escape sequences (nodejs/node#63785)", () => {
+  it("doesn't confuse keys with escape sequences (nodejs/node#63785; needs the pinned Node.js)", function () {
+    if (!hasPinnedNode && !process.env["CI"]) this.skip();
+    expect(hasPinnedNode, "CI requires the pinned Node.js, but it wasn't installed").to.equal(true);
     const [first, second] = ["z\\", "z\n"].map((key) => JSON.stringify(JSON.stringify({ k: 1, [key]: 1 })));
     const script = `JSON.parse(${first}); JSON.stringify(Object.keys(JSON.parse(${second})))`;
     const keys = execFileSync("node_modules/node/bin/node", ["--print", script], { encoding: "utf8" });
@@ -55,6 +57,7 @@ describe("the supported Node.js versions", () => {
     for (const file of [
       "packages/core/src/runtime/node-version.ts",
       "packages/plugin-namespace-tenancy/src/command/main.ts",
+      "scripts/check-node.js",
       "tools/create-gatewright/src/run-create.ts",
     ]) {
       expect(readFileSync(file, "utf8").includes(condition), `${file} checks ${condition}`).to.equal(true);

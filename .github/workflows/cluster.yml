@@ -28,7 +28,7 @@ jobs:
         with: { node-version: 24 }
       - name: Check that the pinned base image has at least the Node.js that we test on
         run: |
-          tested=v$(node --print 'require("./package.json").devDependencies.node')
+          tested=v$(node --print 'require("./package.json").optionalDependencies.node')
           shipped=$(docker run --rm "$(awk '$1 == "FROM" { image = $2 } END { print image }' Dockerfile)" --version)
           printf '%s\n' "$tested" "$shipped" | sort --version-sort --check || {
             echo "::error file=Dockerfile::The base image has Node.js $shipped, but we test on $tested. Refresh the digests."

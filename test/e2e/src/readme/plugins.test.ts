@@ -52,24 +52,28 @@ describe("the plugins of README.md", () => {
   });
 
   it("etcd-leader-guard: the leader's Pod cannot be deleted, but a follower's can", async () => {
-    await using etcd = await startEtcd({ members: 3 });
-    const members = Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint]));
-    for (const name of Object.keys(members)) {
-      await bed.kubectl(["create", "-f", "-"], pod(name));
-      const conditions = [{ type: "Ready", status: "True" }];
-      await bed.plane.request(`/api/v1/namespaces/${bed.namespace}/pods/${name}/status`, {
-        method: "PATCH",
-        body: { status: { phase: "Running", conditions } },
-      });
+    const etcd = await startEtcd({ members: 3 });
+    try {
+      const members = Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint]));
+      for (const name of Object.keys(members)) {
+        await bed.kubectl(["create", "-f", "-"], pod(name));
+        const conditions = [{ type: "Ready", status: "True" }];
+        await bed.plane.request(`/api/v1/namespaces/${bed.namespace}/pods/${name}/status`, {
+          method: "PATCH",
+          body: { status: { phase: "Running", conditions } },
+        });
+      }
+      const clusters = [{ name: "main", namespace: bed.namespace, members }];
+      await bed.serve([etcdLeaderGuard({ clusters })], { server });
+      const leader = await etcd.leader();
+      const { stderr } = await bed.kubectl(["delete", "pod", leader.name]);
+      expect(stderr).to.include(`pod ${leader.name} is the leader`);
+      const [follower] = etcd.members.filter((member) => member !== leader);
+      const deleted = await bed.kubectl(["delete", "pod", `${follower?.name}`]);
+      expect(deleted).to.include({ exitCode: 0, stderr: "" });
+    } finally {
+      await etcd.stop();
     }
-    const clusters = [{ name: "main", namespace: bed.namespace, members }];
-    await bed.serve([etcdLeaderGuard({ clusters })], { server });
-    const leader = await etcd.leader();
-    const { stderr } = await bed.kubectl(["delete", "pod", leader.name]);
-    expect(stderr).to.include(`pod ${leader.name} is the leader`);
-    const [follower] = etcd.members.filter((member) => member !== leader);
-    const deleted = await bed.kubectl(["delete", "pod", `${follower?.name}`]);
-    expect(deleted).to.include({ exitCode: 0, stderr: "" });
   });
 
   it("run-as-nonroot: Pods run as a non-root user, unless they ask for root", async () => {

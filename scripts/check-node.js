@@ -1,0 +1,20 @@
+// Runs after the installation. pnpm skips the pinned Node.js if its download fails, and the machine's own then runs all
+// scripts. This file is JavaScript, so that an old Node.js can run it.
+import { existsSync } from "node:fs";
+
+if (!existsSync(new URL("../node_modules/node/bin/node", import.meta.url))) {
+  const [major, minor] = process.versions.node.split(".").map(Number);
+  const isSupported = major > 22 || (major === 22 && minor >= 19);
+  // The first releases of Node.js 23 can't run TypeScript.
+  if (isSupported && process.features.typescript) {
+    console.log(
+      `Using this machine's Node.js ${process.versions.node}, because the optional pinned one wasn't installed`,
+    );
+  } else {
+    console.error(
+      `The pinned Node.js wasn't installed, and this machine's Node.js ${process.versions.node} is too old.\n` +
+        "Install Node.js 22.19 or later, preferably the latest LTS release. After a network error, just try again.",
+    );
+    process.exitCode = 1;
+  }
+}
