@@ -31,6 +31,8 @@ const old = namespace("old", { creationTimestamp: "2026-01-01T00:00:00Z" });
 const newNamespace = namespace("new", { creationTimestamp: "2999-01-01T00:00:00Z" });
 const configMap = (within: string, name = "a") => object("ConfigMap", name, within);
 const quota = object("ResourceQuota", "gatewright-quota", "old", { spec: { hard: { pods: "1" } } });
+const REVERT_WARNING =
+  "namespace-quota will revert this change: edit the namespace's rule in the plugin's configuration instead";
 const withLimits = <const Limits extends object[]>(...limits: Limits) => ({
   rules: [{ quota: { configmaps: 1 }, limitRange: { limits } }],
 });
@@ -66,10 +68,12 @@ PluginTester.run("namespace-quota", plugin, {
     {
       name: "a change of the quota by an administrator",
       request: updates(quota, { ...quota, spec: {} }, { user: "root", groups: ["system:masters"] }),
+      warnings: [REVERT_WARNING],
     },
     {
       name: "a change of the quota by a user in the option administrators",
       request: deletes(quota, { serviceAccount: "ci:bot" }),
+      warnings: [REVERT_WARNING],
       config: {
         rules: [{ quota: { configmaps: 1 } }],
         administrators: ["system:serviceaccount:ci:bot"],
@@ -283,6 +287,83 @@ for (const [status, reason] of [
     ],
   });
 }
+
+describe("namespace-quota: an administrator's changes", () => {
+  const root = { user: "root", groups: ["system:masters"] };
+  const limitRange = { limits: [{ type: "Container", max: { cpu: "1" } }] };
+  const range = object("LimitRange", "gatewright-quota", "old", { spec: limitRange });
+  const other = object("ResourceQuota", "other", "old");
+  const config = { rules: [{ match: { labelSelector: "large" } }, { quota: { configmaps: 1 }, limitRange }] };
+  const cluster = () => createFakeCluster({ objects: [old] });
+  const warnings = [REVERT_WARNING];
+
+  PluginTester.run("the warning", plugin, {
+    config,
+    cluster,
+    allows: [
+      { name: "a change of the LimitRange", request: updates(range, { ...range, spec: {} }, root), warnings },
+      { name: "the deletion of the LimitRange", request: deletes(range, root), warnings },
+      { name: "a deletecollection", request: { ...deletes(quota, root), name: "" }, warnings },
+      { name: "a restore from a backup", request: creates(quota, root) },
+      {
+        name: "an annotation",
+        request: updates(quota, { ...quota, metadata: { ...quota.metadata, annotations: { a: "b" } } }, root),
+      },
+      {
+        name: "a change of the status",
+        request: updates(quota, { ...quota, status: { used: { pods: "1" } } }, { ...root, subResource: "status" }),
+      },
+      { name: "relabeling a namespace", request: updates(old, namespace("old", { labels: { large: "" } }), root) },
+      { name: "the deletion of kube-root-ca.crt", request: deletes(configMap("old", "kube-root-ca.crt"), root) },
+      {
+        name: "a protected change of another quota",
+        request: updates(other, { ...other, spec: { hard: { resourcequotas: "5" } } }, root),
+      },
+      {
+        name: "the deletion of a LimitRange that the rule doesn't define",
+        config: { rules: [{ quota: { pods: 1 } }] },
+        request: deletes(range, root),
+      },
+      {
+        name: "the deletion of a quota that the rule doesn't define",
+        config: { rules: [{ limitRange }] },
+        request: deletes(quota, root),
+      },
+      {
+        name: "a deletion in a terminating namespace",
+        cluster: async () => {
+          const terminating = createFakeCluster({ objects: [namespace("old", { finalizers: ["example.com/stay"] })] });
+          await terminating.delete("v1/namespaces", "old");
+          return terminating;
+        },
+        request: deletes(quota, root),
+      },
+      {
+        name: "a deletion in the server's namespace",
+        webhook: { disableDefaultExclusions: ["own-namespace"] },
+        cluster: () => createFakeCluster({ objects: [old], username: "system:serviceaccount:old:server" }),
+        request: deletes(quota, root),
+      },
+      {
+        name: "a deletion while the server can't look up its username",
+        cluster: () => ({ ...cluster(), username: () => Promise.reject(new Error("unavailable")) }),
+        request: deletes(quota, root),
+      },
+    ],
+  });
+
+  for (const enforcement of ["warn", "audit"] as const) {
+    it(`get no warning in ${enforcement} mode, which reverts nothing`, async () => {
+      const webhooks = { "quota.example.com": { plugins: [{ plugin: plugin(config), enforcement }] } };
+      const pipeline = await createPipeline({ webhooks, cluster: cluster(), reconcile: false });
+      try {
+        expect(await admit(pipeline, deletes(quota, root))).to.deep.include({ allowed: true, warnings: [] });
+      } finally {
+        await pipeline.close();
+      }
+    });
+  }
+});
 
 describe("namespace-quota: reconciler", () => {
   it("creates the ResourceQuota and LimitRange, reverts drift, and deletes them if no rule matches", async () => {

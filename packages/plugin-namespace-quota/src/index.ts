@@ -3,7 +3,7 @@ import { CONFIG, type Config, checkConfig, getRequiredLimits } from "./config.ts
 import { createNamespaceFilter } from "./namespace-selector.ts";
 import { reads } from "./reads.ts";
 import { reconcileNamespace, type State } from "./reconcile.ts";
-import { describeProtectedChange, mustWaitForCount } from "./review.ts";
+import { describeProtectedChange, mustWaitForCount, willBeReverted } from "./review.ts";
 import { getReviewedOperations } from "./reviewed-operations.ts";
 import { SettleTimer } from "./settle-timer.ts";
 
@@ -27,7 +27,7 @@ export default definePlugin({
     "v1/resourcequotas/status": ["create", "patch"],
     "v1/limitranges": ["create", "update", "delete"],
   },
-  setup({ config, log, webhook, namespaceSelectors }): State {
+  setup({ config, log, webhook, enforcement, namespaceSelectors }): State {
     const isSelected = createNamespaceFilter(webhook, namespaceSelectors[webhook]);
     const limits = getRequiredLimits(config);
     if (limits.length > 0) {
@@ -35,19 +35,33 @@ export default definePlugin({
     }
     // Round down to whole seconds, because the time is compared with `creationTimestamp`s.
     const startedAt = Math.floor(Date.now() / 1_000) * 1_000;
-    return { startedAt, isSelected, settleTimer: new SettleTimer(), storedSpecs: new Map(), reportedLimits: new Set() };
+    return {
+      isEnforced: enforcement === "enforce",
+      startedAt,
+      isSelected,
+      settleTimer: new SettleTimer(),
+      storedSpecs: new Map(),
+      reportedLimits: new Set(),
+    };
   },
   validate: {
     on: getReviewedOperations,
     // The API server records usage in every quota's status, so an outage would block whatever any quota counts.
     exemptUsernames: ["system:apiserver"],
-    async handle(request, { config, state, cluster, deny }) {
+    async handle(request, { config, state, cluster, deny, warn }) {
       // The registered webhook can select more namespaces than this replica, for example during a rollout.
       if (!state.isSelected(request.namespace ?? "")) return;
       const namespace = await cluster.get("v1/namespaces", request.namespace ?? "").catch(ignoreAccessDenied);
       const protectedChange = describeProtectedChange(request, namespace, config);
       // Check this before `username()`, which fails during an uninstall.
-      if (protectedChange !== undefined && isAdministrator(request.userInfo, config)) return;
+      if (protectedChange !== undefined && isAdministrator(request.userInfo, config)) {
+        if (state.isEnforced && (await willBeReverted(request, namespace, cluster))) {
+          warn(
+            "namespace-quota will revert this change: edit the namespace's rule in the plugin's configuration instead",
+          );
+        }
+        return;
+      }
       const mustWait = await mustWaitForCount(request, namespace, state, cluster).catch(ignoreAccessDenied);
       if (protectedChange === undefined && !mustWait) return;
 

@@ -27,6 +27,8 @@ const THROTTLE_MS = 500;
 const CUSTOM_RESOURCE_LIMIT = /^count\/[^.]+\.[^.]+\./;
 
 export interface State {
+  /** In warn and audit mode, the reconciler writes nothing. */
+  readonly isEnforced: boolean;
   /** In milliseconds since the epoch, rounded down to whole seconds like a `creationTimestamp`. */
   readonly startedAt: number;
   /** Returns whether the webhook's `namespaceSelector` selects a namespace. */

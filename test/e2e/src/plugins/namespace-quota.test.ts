@@ -132,6 +132,7 @@ describe("namespace-quota in existing namespaces", () => {
     const body = { spec: { hard: { configmaps: "99" } } };
     const changed = await bed.call(path, { method: "PATCH", body, user: "admin" });
     expect(changed.status, changed.text).to.equal(200);
+    expect(changed.headers["warning"]).to.include("namespace-quota will revert this change");
     await bed.untilQuota(name, isExpected);
     await bed.call(path, { method: "DELETE", user: "admin" });
     await bed.untilQuota(name, (quota) => quota.metadata.uid !== metadata.uid && isExpected(quota));
