@@ -4,10 +4,11 @@ import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
+import * as jq from "jq-wasm";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { namespace as serverNamespace } from "./gatewright-command.ts";
-import { NAMESPACES, OWNERS, useInstalledTenancy } from "./installed-tenancy.ts";
+import { NAMESPACES, OWNERS, RBAC, useInstalledTenancy } from "./installed-tenancy.ts";
 
 /** Returns the documents of the first YAML block in manual-setup.md that contains a text. */
 async function readBlock(text: string) {
@@ -65,6 +66,53 @@ describe("the namespace-tenancy docs", () => {
     const patch = { method: "PATCH", body: { metadata: { labels } } };
     const patched = await tenancy.request("alice", `${NAMESPACES}/selected`, patch);
     expect(patched.text).to.include("this key is protected");
+  });
+
+  it("limit owners after an emergency unregister, and find the Roles with which they keep their permissions", async () => {
+    const { plane } = tenancy;
+    const page = await readFile("docs/deploying.md", "utf8");
+    const [, deletion = ""] = /### After you unregister.*?^kubectl (.*?)$/ms.exec(page) ?? expect.fail("no deletion");
+    const [, listing = "", filter = ""] =
+      /kubectl (get roles .*) \| jq -r '([^']*)'/.exec(page) ?? expect.fail("no list");
+    const kubectl = async (command: string) => {
+      const { exitCode, stdout, stderr } = await plane.kubectl(command.split(" "));
+      expect(exitCode, stderr).to.equal(0);
+      return stdout;
+    };
+    const labels = { "pod-security.kubernetes.io/enforce": "privileged" };
+    const label = async (name: string) =>
+      (await tenancy.request("amy", `${NAMESPACES}/${name}`, { method: "PATCH", body: { metadata: { labels } } }))
+        .status;
+    for (const name of ["team-plain", "team-copy"]) await tenancy.createNamespace("amy", { name });
+    for (const verb of ["get", "patch", "update"]) {
+      await kubectl(`create role ${verb} --verb ${verb} --resource namespaces --namespace team-copy --as amy`);
+      await kubectl(`create rolebinding ${verb} --role ${verb} --user amy --namespace team-copy --as amy`);
+    }
+    await plane.request(`${RBAC}/namespaces/team-copy/roles`, { body: { metadata: { name: "no-rules" } } });
+    expect(await label("team-copy")).to.equal(403);
+
+    await tenancy.stop();
+    try {
+      await waitUntil(async () => (await label("team-plain")) === 200);
+      await kubectl(deletion);
+      await waitUntil(async () => (await label("team-plain")) === 403);
+      expect(await label("team-copy")).to.equal(200);
+      const listed = (await jq.raw(await kubectl(listing), filter, ["-r"])).split("\n");
+      expect(listed.filter((line) => line.startsWith("team-copy\t"))).to.deep.equal([
+        "team-copy\tpatch",
+        "team-copy\tupdate",
+      ]);
+      await kubectl("delete roles patch update --namespace team-copy");
+      await waitUntil(async () => (await label("team-copy")) === 403);
+    } finally {
+      // start() creates a namespace as a tenant, so it needs the ClusterRoles.
+      await tenancy.install();
+      await tenancy.start();
+    }
+    const { metadata } = (await plane.request(`${NAMESPACES}/team-plain`)).body;
+    expect(metadata.labels).to.include(labels);
+    expect(metadata.annotations[OWNERS]).to.equal('["amy"]');
+    await waitUntil(async () => (await label("team-plain")) === 200, { what: "the restored ClusterRoles" });
   });
 
   it("have a match condition that keeps only the content of system namespaces writable in an outage", async () => {
