@@ -38,7 +38,7 @@ ${describeRequirements(installation).join("\n")}
 
 # The server's image, which contains the plugins.
 ${formatYaml({ image })}
-# With a single replica, every restart is an outage. Use null with an autoscaler.
+# With a single replica, every restart is an outage. With an autoscaler, generate with deployment.replicas: null.
 ${formatYaml({ replicas })}
 # Node's heap is 60 % of the memory limit. Avoid a CPU limit, because a throttled server slows down the cluster.
 ${formatYaml({ resources })}
