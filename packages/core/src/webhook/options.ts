@@ -156,6 +156,7 @@ export interface RegistrationOptions {
    * Lets the server start even though the webhook excludes requests that a plugin needs. The plugin does not protect
    * the excluded objects. Without this option, these are configuration errors:
    * - excluding requests that a plugin lists in `mustReceive`
+   * - naming a resource that is excluded by default, such as `v1/nodes`
    * - setting `objectSelector` when a plugin reviews requests that have no labels to match, such as `pods/exec`
    * @default false
    */

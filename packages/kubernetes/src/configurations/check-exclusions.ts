@@ -14,7 +14,7 @@ export function findForbiddenExclusions(endpoints: readonly WebhookEndpoint[], o
   const issues = new Map<string, LocatedIssue>();
   for (const endpoint of endpoints) {
     if (endpoint.allowExclusions === true) continue;
-    const { name, plugins } = endpoint;
+    const { name, configuredName = name, plugins } = endpoint;
     // Each conflict is the middle of a sentence that starts with the names of the plugins.
     const conflicts = [
       ...findExcludedNamespaceConflicts(endpoint, ownNamespace),
@@ -28,7 +28,7 @@ export function findForbiddenExclusions(endpoints: readonly WebhookEndpoint[], o
         "or set allowExclusions: true to accept that users can bypass the plugin there";
       issues.set(name + conflict, {
         code: "GW_CONFIG_INVALID",
-        pointer: `/webhooks/${name}`,
+        pointer: `/webhooks/${configuredName}`,
         message,
       });
     }
@@ -83,19 +83,40 @@ function findNamespaceSelectorConflicts(endpoint: WebhookEndpoint, ownNamespace:
   return conflicts;
 }
 
-/** Reports a webhook whose rules name only resources that are excluded by default. */
+/** What an outage of the server blocks if a webhook disables an exclusion. */
+const BLOCKED_IN_OUTAGE: Partial<Record<DefaultExclusion, string>> = {
+  nodes: "node registration and updates",
+  certificatesigningrequests: "kubelet certificates",
+  leases: "leader election",
+  reviews: "token and access checks",
+};
+
+/** Reports rules that name resources that are excluded by default. */
 function findExcludedResourceConflicts(endpoint: WebhookEndpoint): string[] {
-  const { rules, mustReceive, disableDefaultExclusions: disabled = [] } = endpoint;
-  const areAllExcluded = rules.every((rule) =>
+  const { rules, disableDefaultExclusions: disabled = [] } = endpoint;
+  // A rule for `nodes` in any API group still matches custom resources with that name.
+  const rulesWithGroup = rules.filter(({ apiGroups }) => !apiGroups.includes("*"));
+  // Accept Leases beside other resources, because a quota on Leases names them, and works without receiving them.
+  const excluded = receivesNothing(endpoint)
+    ? findNamedExclusions(rules, disabled)
+    : findNamedExclusions(rulesWithGroup, [...disabled, "leases"]);
+  if (excluded.length === 0) return [];
+  const names = excluded.join(", ");
+  const blocked = excluded.map((name) => BLOCKED_IN_OUTAGE[name]).join(", ");
+  // The option applies to all plugins of a webhook, so beside a wildcard, an outage would block the kubelets.
+  return [
+    `would get no requests for ${names}, which the registration excludes by default: ` +
+      `review these resources in a webhook of their own with disableDefaultExclusions: [${names}] ` +
+      `(an outage can then block ${blocked}, so check it with gatewright doctor)`,
+  ];
+}
+
+function receivesNothing({ rules, mustReceive, disableDefaultExclusions: disabled = [] }: WebhookEndpoint): boolean {
+  // With `mustReceive`, the exclusion of Leases lets some requests through, so the webhook is still called.
+  if (mustReceive?.resources?.includes("leases")) return false;
+  return rules.every((rule) =>
     rule.resources.every((name) => findNamedExclusions([{ ...rule, resources: [name] }], disabled).length > 0),
   );
-  if (rules.length === 0 || !areAllExcluded) return [];
-  // With `mustReceive`, the exclusion of Leases lets some requests through, so the webhook is still called.
-  if (mustReceive?.resources?.includes("leases")) return [];
-  return [
-    "would get no requests, because the registration excludes these resources by default: " +
-      `set disableDefaultExclusions: [${findNamedExclusions(rules, disabled).join(", ")}]`,
-  ];
 }
 
 /** Finds selectors and match conditions, which a webhook can't have if it declares `mustReceive.resources`. */
@@ -121,7 +142,7 @@ export function checkExclusions(endpoints: readonly WebhookEndpoint[], ownNamesp
     log.warn(
       { webhook, phase, excluded },
       "the API server does not send some resources to this webhook, so that the cluster can recover from an outage. " +
-        "To review these resources too, set disableDefaultExclusions",
+        "To review these resources too, set disableDefaultExclusions in a webhook of their own",
     );
   }
   const excludesOwnNamespace = endpoints.some(

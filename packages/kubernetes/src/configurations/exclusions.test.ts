@@ -49,7 +49,39 @@ describe("findForbiddenExclusions(endpoints, ownNamespace)", () => {
       /namespace etcd, but namespaceSelector/,
     );
     expect(messages({ rules: [rule("", "nodes")] })).to.match(/disableDefaultExclusions: \[nodes\]/);
-    expect(messages({ rules: [rule("", "nodes"), pods] })).to.be.empty;
+    expect(messages({ rules: [rule("coordination.k8s.io", "leases")] })).to.match(/Exclusions: \[leases\]/);
+  });
+
+  for (const [group, resource, exclusion] of [
+    ["", "nodes", "nodes"],
+    ["", "nodes/status", "nodes"],
+    ["storage.k8s.io", "csinodes", "nodes"],
+    ["certificates.k8s.io", "certificatesigningrequests/approval", "certificatesigningrequests"],
+    ["authentication.k8s.io", "tokenreviews", "reviews"],
+    ["authorization.k8s.io", "*", "reviews"],
+  ] as const) {
+    it(`returns ${group}/${resource} beside other resources, and advises a separate webhook`, () => {
+      const rules = [pods, rule(group, resource)];
+      const advice = `a webhook of their own with disableDefaultExclusions: [${exclusion}]`;
+      expect(messages({ rules }).join())
+        .to.include(advice)
+        .and.match(/outage can then block .*gatewright doctor/);
+      expect(messages({ rules, mustReceive: { resources: ["leases"] } }).join()).to.include(advice);
+      expect(messages({ rules, disableDefaultExclusions: [exclusion] })).to.be.empty;
+      expect(messages({ rules, allowExclusions: true })).to.be.empty;
+    });
+  }
+
+  it("accepts Leases, wildcards and a custom resource named nodes beside other resources", () => {
+    const wildcards = [everything, rule("", "*"), rule("certificates.k8s.io", "*"), rule("*", "nodes")];
+    for (const other of [rule("coordination.k8s.io", "leases"), rule("longhorn.io", "nodes"), ...wildcards]) {
+      expect(messages({ rules: [pods, other] })).to.be.empty;
+    }
+  });
+
+  it("points at the configured key of a webhook that was split off", () => {
+    const split = { rules: [rule("", "nodes")], configuredName: "example.com" };
+    expect(messages(split)).to.match(/^\/webhooks\/example\.com: /);
   });
 
   it("returns protected namespaces that are excluded by default", () => {

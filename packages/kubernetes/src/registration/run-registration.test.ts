@@ -2,7 +2,7 @@ import type { KubernetesObject, WebhookEndpoint } from "@gatewright/core";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { endpoint } from "../../test/endpoints.ts";
+import { endpoint, pods } from "../../test/endpoints.ts";
 import {
   AS_TEST,
   createInstalledCluster,
@@ -216,17 +216,12 @@ describe("startRegistration(options, context)", () => {
     expect(await server.metric("current")).to.equal(0);
   });
 
-  it("logs a warning if rules name excluded resources", async () => {
-    const nodes = {
-      apiGroups: [""],
-      apiVersions: ["v1"],
-      resources: ["nodes", "pods"],
-      operations: ["*"],
-    };
+  it("logs a warning if rules name Leases beside other resources", async () => {
+    const leases = { ...pods, apiGroups: ["coordination.k8s.io"], resources: ["leases"] };
     const server = await servers.start(createInstalledCluster(), {
-      endpoints: [endpoint("a.example.com", "validate", { rules: [nodes as never] })],
+      endpoints: [endpoint("a.example.com", "validate", { rules: [leases, pods] })],
     });
-    expect(server.lines.join("\n")).to.include('"excluded":["nodes"]');
+    expect(server.lines.join("\n")).to.include('"excluded":["leases"]');
   });
 
   it("logs a warning if an outage would block the requests of a plugin that is not enforced", async () => {
