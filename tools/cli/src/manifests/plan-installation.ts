@@ -107,8 +107,19 @@ export async function planInstallation(
       ...checkPluginConfigs(inspected),
       ...checkReconcilerScopes(inspected),
       ...outageWarnings,
+      ...findSplitWebhooks(description),
     ].map(formatWarning),
   };
+}
+
+/** Returns one warning for each key of `webhooks` that is registered as several webhooks. */
+function findSplitWebhooks({ endpoints }: ServerDescription): LocatedIssue[] {
+  const keys = new Set(endpoints.flatMap(({ configuredName }) => configuredName ?? []));
+  // Don't advise a change, because moving a running plugin opens the same gap.
+  const message =
+    "this webhook is split by API version, so a rollout that changes its plugins can briefly turn one off, " +
+    "or deny valid requests: see docs/registration.md#plugins-that-use-different-api-versions";
+  return [...keys].map((key) => createIssue(`/webhooks/${key}`, message));
 }
 
 /**
