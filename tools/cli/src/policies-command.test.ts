@@ -18,6 +18,15 @@ describe("gatewright policies", () => {
     expect(result.out).to.match(/^# allowed-registries\n[^]*registries:/);
   });
 
+  for (const format of ["json", "yaml"]) {
+    it(`accepts -o ${format} only for the list`, async () => {
+      expect(await run("-o", format)).to.include({ code: 0 });
+      const result = await run("no-latest-tag", "-o", format);
+      expect(result).to.include({ code: 2, out: "" });
+      expect(result.err).to.include(`--output ${format}`);
+    });
+  }
+
   it("rejects an unknown policy", async () => {
     expect(await run("../README")).to.deep.equal({
       code: 2,

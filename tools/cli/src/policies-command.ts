@@ -13,7 +13,7 @@ export function policiesCommand(terminal: Terminal): Command {
     .argument("[name]", "a policy, such as allowed-registries")
     .addOption(outputOption())
     .action((name: string | undefined, options: { readonly output: OutputFormat }) =>
-      name === undefined ? listPolicies(terminal, options.output) : showPolicy(terminal, name),
+      name === undefined ? listPolicies(terminal, options.output) : showPolicy(terminal, name, options.output),
     );
   return addExamples(command, [
     ["gatewright policies", "all policies"],
@@ -36,7 +36,11 @@ async function listPolicies(terminal: Terminal, output: OutputFormat): Promise<v
   }
 }
 
-function showPolicy(terminal: Terminal, name: string): void {
+function showPolicy(terminal: Terminal, name: string, output: OutputFormat): void {
+  if (output !== "table") {
+    const message = `--output ${output} applies only to the list of policies: remove it, or the policy's name`;
+    throw new CommandError(message, exitCodes.wrongUsage);
+  }
   const page = readPolicyPage(name);
   if (page === undefined) {
     const message = `there is no policy "${name}"${suggestPolicy(name)}: gatewright policies lists all policies`;
