@@ -58,7 +58,8 @@ export function createProject(folder: string, options: ProjectOptions): void {
     const from = fileURLToPath(new URL(`../templates/${templateFolder}`, import.meta.url));
     for (const entry of readdirSync(from, { recursive: true, withFileTypes: true })) {
       if (!entry.isFile() || entry.name === FINDER_FILE) continue;
-      const source = join(entry.parentPath, entry.name);
+      // With Yarn's Plug'n'Play, `parentPath` is relative to `from`.
+      const source = resolve(from, entry.parentPath, entry.name);
       // Strip the `_` prefix. It keeps npm from dropping .gitignore and reading package.json, and keeps tsc from
       // checking gatewright.config.ts, whose import only resolves in the new project.
       const file = relative(from, source).replace(/^_/, "");

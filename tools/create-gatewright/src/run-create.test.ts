@@ -352,6 +352,21 @@ describe("runCreate(args, process)", () => {
     expect(readdirSync(join(folder, "plugins"))).to.have.members(["require-team.ts", "require-team.test.ts"]);
   });
 
+  it("creates a project if parentPath is relative, as with Yarn's Plug'n'Play", () => {
+    const preload = join(root, "pnp.cjs");
+    writeFileSync(
+      preload,
+      `const fs = require("node:fs");
+const { readdirSync } = fs;
+fs.readdirSync = (path, options) => readdirSync(path, options).map((entry) => {
+  if (entry.parentPath) entry.parentPath = require("node:path").relative(path, entry.parentPath) || ".";
+  return entry;
+});`,
+    );
+    execFileSync(process.execPath, ["--require", preload, join(import.meta.dirname, "main.ts"), folder], { cwd: root });
+    expect(readdirSync(join(folder, "plugins"))).to.have.members(["require-team.ts", "require-team.test.ts"]);
+  });
+
   for (const template of templateNames) {
     it(`tells Git to ignore .DS_Store with --template ${template}`, async () => {
       await run([folder, "--template", template]);
