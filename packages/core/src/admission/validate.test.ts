@@ -36,7 +36,7 @@ describe("validate(plugins, request, scope)", () => {
     expect(messages).to.deep.equal(["a", "b", "c"]);
   });
 
-  it("does not count the time in which another validator blocks the process", async () => {
+  it("keeps an already resolved result if another validator blocks the event loop past its timeout", async () => {
     const plugins = await loadPlugins([
       { plugin: plugin("waits", { validate: () => Promise.resolve() }), timeoutSeconds: 0.2 },
       plugin("blocks", {
