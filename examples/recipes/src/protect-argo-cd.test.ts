@@ -13,6 +13,7 @@ const configMap = (currency: string, metadata = {}) => ({
 });
 const [stored, changed] = [configMap("EUR"), configMap("USD")];
 const missingOwner = { apiVersion: "v1", kind: "Secret", name: "missing", uid: "1" };
+const withRollback = { ...stored.metadata.annotations, "deprecated.deployment.rollback.to": "1" };
 const message = "the Argo CD application shop manages settings: change it in Git";
 
 PluginTester.run(plugin, {
@@ -31,6 +32,12 @@ PluginTester.run(plugin, {
   denies: [
     { request: updates(stored, changed), message },
     { request: deletes(stored), message },
+    { name: "a label", request: updates(stored, configMap("EUR", { labels: { a: "b" } })), message },
+    {
+      name: "the annotation that makes the Deployment controller roll back",
+      request: updates(stored, configMap("EUR", { annotations: withRollback })),
+      message,
+    },
     {
       name: "an owner reference, which makes the garbage collector delete the object",
       request: updates(stored, configMap("EUR", { ownerReferences: [missingOwner] })),
