@@ -47,9 +47,9 @@ export {
   createReachabilityEndpoint,
   findPersistentReachabilityError,
   findReachabilityError,
+  getReachabilityAdvice,
   isProbeRejected,
   type ProbeOptions,
-  REACHABILITY_ADVICE,
 } from "./registration/reachability.ts";
 export {
   type RegistrationSettings,

@@ -16,11 +16,6 @@ const RETRY_MS = 1_000;
 /** The end of an API server's error, from `failed calling webhook "pods.example.com"` on. Captures the name. */
 const FAILED_CALL = /failed calling webhook "([^"]+)".*/s;
 
-/** What to do if the API server cannot call the webhooks. @internal */
-export const REACHABILITY_ADVICE =
-  "Check the server's Service, its EndpointSlices, NetworkPolicies and firewalls, " +
-  "and whether a service mesh intercepts the server's port";
-
 /** The reason if the API server admits the probe without calling the server. */
 export const NOT_CALLED = "the API server does not call the registered webhooks";
 
@@ -97,6 +92,24 @@ export async function findReachabilityError(
 }
 
 /**
+ * Returns what to do if the API server cannot call the webhooks.
+ *
+ * @param reason - the API server's error
+ * @internal
+ */
+export function getReachabilityAdvice(reason: string): string {
+  // A sidecar can also cause the certificate errors, because it responds with its own certificate.
+  const mesh = "and whether a service mesh intercepts the server's port";
+  if (reason.includes("certificate signed by unknown authority")) {
+    return `The registered CA didn't sign the served certificate. Check the caBundle, the certificate's chain, ${mesh}`;
+  }
+  if (reason.includes("x509: ")) {
+    return `The API server rejects the served certificate. Check its host names and validity, ${mesh}`;
+  }
+  return `Check the server's Service, its EndpointSlices, NetworkPolicies and firewalls, ${mesh}`;
+}
+
+/**
  * Returns whether an error of `findReachabilityError` means that the probe cannot run, because RBAC, a policy or
  * another server's webhook rejects it. Returns false if the API server is only unavailable.
  * @internal
@@ -161,7 +174,8 @@ export async function watchReachability(
       const reason = await findPersistentReachabilityError(connection, settings, endpoints, { ...timings, signal });
       if (reason !== undefined) {
         const message =
-          "the API server cannot call the webhooks, so requests fail or pass without a review. " + REACHABILITY_ADVICE;
+          "the API server cannot call the webhooks, so requests fail or pass without a review. " +
+          getReachabilityAdvice(reason);
         log.error({ reason }, message);
       } else if (wasReachable === false) {
         log.info("the API server can call the webhooks again");

@@ -1,7 +1,7 @@
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { isMissingPermission } from "../client/errors.ts";
 import { NOT_ENFORCED_YET } from "./first-installation.ts";
-import { REACHABILITY_ADVICE } from "./reachability.ts";
+import { getReachabilityAdvice } from "./reachability.ts";
 import type { RegistrationResult, RegistrationTask } from "./registrar.ts";
 
 type Failure = Extract<RegistrationResult, { state: "unreachable" | "failed" }>;
@@ -28,7 +28,7 @@ export function createResultLog({ log, settings, signal, timings }: Registration
     if (level === "error") loggedFailure = failure;
     if (failure.state === "unreachable") {
       return log[level](
-        { state: "failed", code: failure.state, reason, advice: REACHABILITY_ADVICE },
+        { state: "failed", code: failure.state, reason, advice: getReachabilityAdvice(reason) },
         NOT_ENFORCED_YET,
       );
     }

@@ -79,8 +79,8 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
     findOutageWarnings,
     findPersistentReachabilityError,
     formatOutageWarning,
+    getReachabilityAdvice,
     isProbeRejected,
-    REACHABILITY_ADVICE,
   } = await import("@gatewright/kubernetes/registration");
   const { config, caFile, namespace } = options;
   const plan = await planRegistration(terminal, config, caFile, namespace);
@@ -129,7 +129,12 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
   reportConversions("has");
   await writeConfigurationList(terminal, options.output, registered);
   if (reachabilityError !== undefined) {
-    const message = `the webhooks are registered, but the API server cannot call them: ${reachabilityError}\n${REACHABILITY_ADVICE}. To stop the calls, run gatewright unregister`;
+    let advice = getReachabilityAdvice(reachabilityError);
+    if (caFile !== undefined && reachabilityError.includes("unknown authority")) {
+      advice +=
+        ". If you're replacing the CA, register both CAs again: pass --ca-file a file with the old and the new one";
+    }
+    const message = `the webhooks are registered, but the API server cannot call them: ${reachabilityError}\n${advice}. To stop the calls, run gatewright unregister`;
     throw new CommandError(message, exitCodes.rejected);
   }
 }

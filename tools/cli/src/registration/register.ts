@@ -13,12 +13,12 @@ import {
   findCrdMismatch,
   findNameConflict,
   getPodTemplate,
+  getReachabilityAdvice,
   getServiceError,
   isFirstInstallation,
   type LiveConfigurations,
   type LiveCrd,
   NOT_ENFORCED_YET,
-  REACHABILITY_ADVICE,
   type RegistrationSettings,
   readConfigurations,
   setUnregistered,
@@ -85,7 +85,7 @@ export async function register(
         plan.isSelfRegistering === true
           ? "The server registers its webhooks as soon as a call succeeds"
           : "Then run gatewright register again";
-      const message = `${NOT_ENFORCED_YET}: ${result.reason}\n${REACHABILITY_ADVICE}. ${next}`;
+      const message = `${NOT_ENFORCED_YET}: ${result.reason}\n${getReachabilityAdvice(result.reason)}. ${next}`;
       throw new CommandError(message, exitCodes.rejected);
     }
   }

@@ -1,5 +1,5 @@
 import type { ClusterConnection } from "@gatewright/core";
-import { type LiveCrd, REACHABILITY_ADVICE } from "@gatewright/kubernetes/registration";
+import { getReachabilityAdvice, type LiveCrd } from "@gatewright/kubernetes/registration";
 
 /** Longer than the 30 s for which an API server waits for a conversion. */
 const TIMEOUT_MS = 35_000;
@@ -38,7 +38,10 @@ export async function checkConversion(
     const failure = parseConversionFailure(error as Error);
     if (failure === undefined) throw error;
     const { state, reason } = failure;
-    return { status: "error", details: state === "unreachable" ? `${reason}. ${REACHABILITY_ADVICE}` : reason };
+    return {
+      status: "error",
+      details: state === "unreachable" ? `${reason}. ${getReachabilityAdvice(reason)}` : reason,
+    };
   }
 }
 

@@ -1,10 +1,10 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import {
   findReachabilityError,
+  getReachabilityAdvice,
   isUnregistered,
   NOT_ENFORCED_YET,
   PENDING_ANNOTATION,
-  REACHABILITY_ADVICE,
 } from "@gatewright/kubernetes/registration";
 import { listConfigurations } from "./read-installation.ts";
 import { isFailure, type RegistrationState } from "./server-log.ts";
@@ -74,11 +74,11 @@ function describeRegistration(live: LiveRegistration, logged: readonly Registrat
     case "pending":
       return "nothing is enforced yet, because only the reachability webhook is registered: run gatewright register";
     case "unreachable":
-      return `${NOT_ENFORCED_YET}: ${live.reason}. ${REACHABILITY_ADVICE}`;
+      return `${NOT_ENFORCED_YET}: ${live.reason}. ${getReachabilityAdvice(live.reason)}`;
     case "registered":
       return "the API server can call the registered webhooks";
     case "failing":
-      return `${live.reason}. ${REACHABILITY_ADVICE}. To allow requests without review in the meantime, run gatewright unregister`;
+      return `${live.reason}. ${getReachabilityAdvice(live.reason)}. To allow requests without review in the meantime, run gatewright unregister`;
   }
 }
 
