@@ -52,9 +52,10 @@ const pages = fs
   // These pages build their own projects, in which their own tests run their commands.
   .filter((page) => !/^docs\/guides\/(?:existing-project|replace-a-webhook|serve)\.md$/.test(page))
   .toSorted();
-const documentedCommands = pages.flatMap((page) =>
-  findCommands(fs.readFileSync(page, "utf8")).map((command) => ({ page, ...command })),
-);
+const documentedCommands = pages
+  .flatMap((page) => findCommands(fs.readFileSync(page, "utf8")).map((command) => ({ page, ...command })))
+  // certificates-page.test.ts runs these to their end, with the page's own certificates.
+  .filter(({ page, command }) => !(page === "docs/certificates.md" && command.includes("register --ca-file")));
 const read = (file: string) => fs.readFileSync(file, "utf8");
 const readJson = (file: string) => JSON.parse(read(file));
 
