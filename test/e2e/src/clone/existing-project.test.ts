@@ -118,8 +118,10 @@ for (const [manager, project] of [
     });
 
     it("generates manifests that the API server accepts", async () => {
-      await machine.sh(`${command} run webhook:manifests`, member);
-      expect(machine.read(join(project.member, "webhook.yaml"))).to.include("no-host-network, paid-tier");
+      await machine.sh(`${findLine("export IMAGE")}\n${command} run webhook:manifests`, member);
+      expect(machine.read(join(project.member, "webhook.yaml")))
+        .to.include("no-host-network, paid-tier")
+        .and.match(/image: \S+:v\d+$/m);
       await machine.sh(findLine("kubectl apply"), member, { KUBECONFIG: plane.kubeconfig });
     });
 

@@ -135,9 +135,10 @@ describe(PAGE, () => {
 
   it("4A. generates manifests that let the image's server read Namespaces and create its certificate", async () => {
     await follow("Option A");
-    await machine.sh(findBlock("Option A", "gatewright manifests"));
-    const [apply = ""] = /^kubectl apply .*/m.exec(findBlock("Option A", "kubectl apply")) ?? [];
-    await machine.sh(apply, machine.repository, { KUBECONFIG: plane.kubeconfig });
+    // There's no Docker here, and `register` needs Pods.
+    const commands = findBlock("Option A", "kubectl apply").replaceAll(/^docker .*|.* register$/gm, "");
+    await machine.sh(commands, machine.repository, { KUBECONFIG: plane.kubeconfig });
+    expect(machine.read("webhook.yaml")).to.match(/image: \S+:v\d+$/m);
 
     writeFiles(machine.repository, {
       Dockerfile: findBlock("Option A", "FROM node"),

@@ -19,6 +19,11 @@ const FILE_NAME_COMMENT = /^(?:#|\/\/) (\S+?)(, continued)?\n/;
 /** Matches a line that only assigns a shell variable, such as `IMAGE=example.com/a`. */
 const VARIABLE_ASSIGNMENT = /^[A-Z]+=\S+\n/gm;
 
+/** Replaces `$(date +%s)` with the current time, so that an image has the same tag in each shell that sets it. */
+export function pinTimestamp(commands: string): string {
+  return commands.replaceAll("$(date +%s)", String(Math.floor(Date.now() / 1_000)));
+}
+
 export interface Reader {
   /** The folder of the project. */
   readonly project: string;
@@ -44,7 +49,8 @@ export function createReader(root: string): Reader {
   /** Variable assignments from earlier blocks, which are replayed because each block runs in a new shell. */
   let variables = "";
 
-  async function sh(commands: string, cwd = project): Promise<string> {
+  async function sh(block: string, cwd = project): Promise<string> {
+    const commands = pinTimestamp(block);
     const script = `exec 2>&1\n${variables}${commands}`;
     variables += commands.match(VARIABLE_ASSIGNMENT)?.join("") ?? "";
     const { stdout } = await promisify(execFile)("bash", ["-euo", "pipefail", "-c", script], { cwd, env }).catch(
