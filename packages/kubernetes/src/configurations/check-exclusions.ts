@@ -94,12 +94,15 @@ const BLOCKED_IN_OUTAGE: Partial<Record<DefaultExclusion, string>> = {
 /** Reports rules that name resources that are excluded by default. */
 function findExcludedResourceConflicts(endpoint: WebhookEndpoint): string[] {
   const { rules, disableDefaultExclusions: disabled = [] } = endpoint;
-  // A rule for `nodes` in any API group still matches custom resources with that name.
-  const rulesWithGroup = rules.filter(({ apiGroups }) => !apiGroups.includes("*"));
+  // Wildcards don't name a resource. A rule for `nodes` in any API group, for example, also matches custom resources.
+  const explicitRules = rules
+    .filter(({ apiGroups }) => !apiGroups.includes("*"))
+    .map((rule) => ({ ...rule, resources: rule.resources.filter((name) => !name.startsWith("*")) }))
+    .filter(({ resources }) => resources.length > 0);
   // Accept Leases beside other resources, because a quota on Leases names them, and works without receiving them.
   const excluded = receivesNothing(endpoint)
     ? findNamedExclusions(rules, disabled)
-    : findNamedExclusions(rulesWithGroup, [...disabled, "leases"]);
+    : findNamedExclusions(explicitRules, [...disabled, "leases"]);
   if (excluded.length === 0) return [];
   const names = excluded.join(", ");
   const blocked = excluded.map((name) => BLOCKED_IN_OUTAGE[name]).join(", ");

@@ -58,7 +58,7 @@ describe("findForbiddenExclusions(endpoints, ownNamespace)", () => {
     ["storage.k8s.io", "csinodes", "nodes"],
     ["certificates.k8s.io", "certificatesigningrequests/approval", "certificatesigningrequests"],
     ["authentication.k8s.io", "tokenreviews", "reviews"],
-    ["authorization.k8s.io", "*", "reviews"],
+    ["authorization.k8s.io", "subjectaccessreviews", "reviews"],
   ] as const) {
     it(`returns ${group}/${resource} beside other resources, and advises a separate webhook`, () => {
       const rules = [pods, rule(group, resource)];
@@ -73,7 +73,8 @@ describe("findForbiddenExclusions(endpoints, ownNamespace)", () => {
   }
 
   it("accepts Leases, wildcards and a custom resource named nodes beside other resources", () => {
-    const wildcards = [everything, rule("", "*"), rule("certificates.k8s.io", "*"), rule("*", "nodes")];
+    const groups = ["", "certificates.k8s.io", "authorization.k8s.io"];
+    const wildcards = [everything, rule("*", "nodes"), ...groups.map((group) => rule(group, "*"))];
     for (const other of [rule("coordination.k8s.io", "leases"), rule("longhorn.io", "nodes"), ...wildcards]) {
       expect(messages({ rules: [pods, other] })).to.be.empty;
     }
