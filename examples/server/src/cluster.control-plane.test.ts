@@ -14,10 +14,11 @@ import { type Folder, openFolder } from "../test/server-process.ts";
 const EXAMPLE = fileURLToPath(new URL("../", import.meta.url));
 const run = promisify(execFile);
 
-/** Returns the commands of the README, each with the output that the README shows, if any. */
+/** Returns the demo's commands in the README, each with the output that the README shows, if any. */
 async function readSteps(): Promise<{ command: string; shown: string | undefined }[]> {
   const readme = await readFile(join(EXAMPLE, "README.md"), "utf8");
-  const blocks = readme.matchAll(/```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?/gs);
+  const [demo = ""] = readme.split("## Serving a copy");
+  const blocks = demo.matchAll(/```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?/gs);
   return [...blocks].map(([, command = "", shown]) => ({ command, shown }));
 }
 

@@ -10,7 +10,9 @@ import { UsersMachine, writeFiles } from "./users-machine.ts";
 
 const PAGE = "examples/server/README.md";
 const [, section = ""] = toUnreleased(readFileSync(PAGE, "utf8")).split("## Serving a copy");
-const [install = "", config = "", start = "", check = ""] = findSnippets(PAGE, section).map(({ code }) => code.trim());
+const [install = "", config = "", start = "", command = "", denial = ""] = findSnippets(PAGE, section).map(({ code }) =>
+  code.trim(),
+);
 
 describe("a copy of the example server", () => {
   let machine: UsersMachine;
@@ -36,8 +38,9 @@ describe("a copy of the example server", () => {
   });
 
   it("denies the README's Pod, without etcd", async () => {
-    const [command = "", denial = ""] = check.slice("$ ".length).split("\n");
-    expect(await sh(`! ${command}`)).to.include(denial.replace("…", ""));
+    expect(await sh(`! ${command}`))
+      .to.include("denied")
+      .and.include(denial.replace("…", ""));
   });
 
   it("creates quotas only where its rules match, including existing namespaces", async () => {
