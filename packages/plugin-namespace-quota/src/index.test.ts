@@ -339,15 +339,10 @@ describe("namespace-quota: an administrator's changes", () => {
         request: deletes(quota, root),
       },
       {
-        name: "a deletion in the server's namespace",
-        webhook: { disableDefaultExclusions: ["own-namespace"] },
-        cluster: () => createFakeCluster({ objects: [old], username: "system:serviceaccount:old:server" }),
+        name: "a deletion while the lookup of the server's username hangs",
+        cluster: () => ({ ...cluster(), username: () => new Promise<string>(() => {}) }),
         request: deletes(quota, root),
-      },
-      {
-        name: "a deletion while the server can't look up its username",
-        cluster: () => ({ ...cluster(), username: () => Promise.reject(new Error("unavailable")) }),
-        request: deletes(quota, root),
+        warnings,
       },
     ],
   });

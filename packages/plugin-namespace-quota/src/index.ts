@@ -55,7 +55,7 @@ export default definePlugin({
       const protectedChange = describeProtectedChange(request, namespace, config);
       // Check this before `username()`, which fails during an uninstall.
       if (protectedChange !== undefined && isAdministrator(request.userInfo, config)) {
-        if (state.isEnforced && (await willBeReverted(request, namespace, cluster))) {
+        if (state.isEnforced && willBeReverted(request, namespace)) {
           warn(
             "namespace-quota will revert this change: edit the namespace's rule in the plugin's configuration instead",
           );

@@ -45,11 +45,7 @@ export function describeProtectedChange(
 }
 
 /** Returns whether a request deletes an object that the reconciler maintains, or changes its `spec`. */
-export async function willBeReverted(
-  request: Request,
-  namespace: Namespace | undefined,
-  cluster: QuotaCluster,
-): Promise<boolean> {
+export function willBeReverted(request: Request, namespace: Namespace | undefined): boolean {
   const { operation, oldObject, subResource } = request;
   if (namespace?.rule === undefined || namespace.isTerminating) return false;
   if (subResource || oldObject?.metadata?.name !== MANAGED_NAME) return false;
@@ -58,11 +54,7 @@ export async function willBeReverted(
   const isDefinedByRule =
     (resource === "resourcequotas" && Object.keys(quota).length > 0) ||
     (resource === "limitranges" && limitRange !== undefined);
-  if (!isDefinedByRule || (operation === "UPDATE" && !hasChanged(request, getSpec))) return false;
-  // This lookup only decides on a warning, so its failure must not block an administrator.
-  const serverUsername = await cluster.username().catch(() => undefined);
-  // The server's own namespace gets no quota.
-  return serverUsername !== undefined && !serverUsername.startsWith(`system:serviceaccount:${namespace.name}:`);
+  return isDefinedByRule && (operation === "DELETE" || hasChanged(request, getSpec));
 }
 
 /** Returns whether a request must wait, because the ResourceQuota does not count its object yet, or any more. */
