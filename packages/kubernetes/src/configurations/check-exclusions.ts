@@ -109,7 +109,7 @@ function findExcludedResourceConflicts(endpoint: WebhookEndpoint): string[] {
   // The option applies to all plugins of a webhook, so beside a wildcard, an outage would block the kubelets.
   return [
     `would get no requests for ${names}, which the registration excludes by default: ` +
-      `review these resources in a webhook of their own with disableDefaultExclusions: [${names}] ` +
+      `remove these resources, review them in a webhook of their own with disableDefaultExclusions: [${names}] ` +
       `(an outage can then block ${blocked}, so check it with gatewright doctor)`,
   ];
 }
