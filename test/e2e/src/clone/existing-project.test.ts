@@ -119,6 +119,8 @@ for (const [manager, project] of [
 
     it("generates manifests that the API server accepts", async () => {
       await machine.sh(`${findLine("export IMAGE")}\n${command} run webhook:manifests`, member);
+      // A failed run must keep the file, because a pruning tool would uninstall the server if it were empty.
+      await machine.sh(`! ${command} run webhook:manifests`, member);
       expect(machine.read(join(project.member, "webhook.yaml")))
         .to.include("no-host-network, paid-tier")
         .and.match(/image: \S+:v\d+$/m);
