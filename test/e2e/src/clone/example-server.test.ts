@@ -10,7 +10,7 @@ import { UsersMachine, writeFiles } from "./users-machine.ts";
 
 const PAGE = "examples/server/README.md";
 const [, section = ""] = toUnreleased(readFileSync(PAGE, "utf8")).split("## Serving a copy");
-const [install = "", config = "", start = "", command = "", denial = ""] = findSnippets(PAGE, section).map(({ code }) =>
+const [install = "", config = "", start = "", check = "", denial = ""] = findSnippets(PAGE, section).map(({ code }) =>
   code.trim(),
 );
 
@@ -38,7 +38,7 @@ describe("a copy of the example server", () => {
   });
 
   it("denies the README's Pod, without etcd", async () => {
-    expect(await sh(`! ${command}`))
+    expect(await sh(`! ${check}`))
       .to.include("denied")
       .and.include(denial.replace("…", ""));
   });
