@@ -79,14 +79,15 @@ describe("the namespace-tenancy docs", () => {
       expect(exitCode, stderr).to.equal(0);
       return stdout;
     };
+    // Only this test uses nora. Other files give their users cluster-wide permissions in the shared control plane.
     const labels = { "pod-security.kubernetes.io/enforce": "privileged" };
     const label = async (name: string) =>
-      (await tenancy.request("amy", `${NAMESPACES}/${name}`, { method: "PATCH", body: { metadata: { labels } } }))
+      (await tenancy.request("nora", `${NAMESPACES}/${name}`, { method: "PATCH", body: { metadata: { labels } } }))
         .status;
-    for (const name of ["team-plain", "team-copy"]) await tenancy.createNamespace("amy", { name });
+    for (const name of ["team-plain", "team-copy"]) await tenancy.createNamespace("nora", { name });
     for (const verb of ["get", "patch", "update"]) {
-      await kubectl(`create role ${verb} --verb ${verb} --resource namespaces --namespace team-copy --as amy`);
-      await kubectl(`create rolebinding ${verb} --role ${verb} --user amy --namespace team-copy --as amy`);
+      await kubectl(`create role ${verb} --verb ${verb} --resource namespaces --namespace team-copy --as nora`);
+      await kubectl(`create rolebinding ${verb} --role ${verb} --user nora --namespace team-copy --as nora`);
     }
     await plane.request(`${RBAC}/namespaces/team-copy/roles`, { body: { metadata: { name: "no-rules" } } });
     expect(await label("team-copy")).to.equal(403);
@@ -111,7 +112,7 @@ describe("the namespace-tenancy docs", () => {
     }
     const { metadata } = (await plane.request(`${NAMESPACES}/team-plain`)).body;
     expect(metadata.labels).to.include(labels);
-    expect(metadata.annotations[OWNERS]).to.equal('["amy"]');
+    expect(metadata.annotations[OWNERS]).to.equal('["nora"]');
     await waitUntil(async () => (await label("team-plain")) === 200, { what: "the restored ClusterRoles" });
   });
 
