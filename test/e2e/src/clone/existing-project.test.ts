@@ -118,9 +118,10 @@ for (const [manager, project] of [
     });
 
     it("generates manifests that the API server accepts", async () => {
-      await machine.sh(`${findLine("export IMAGE")}\n${command} run webhook:manifests`, member);
+      const generate = findLine("npm run webhook:manifests").replace("npm", command);
+      await machine.sh(`${findLine("export IMAGE")}\n${generate}`, member);
       // A failed run must keep the file, because a pruning tool would uninstall the server if it were empty.
-      await machine.sh(`! ${command} run webhook:manifests`, member);
+      await machine.sh(`! (${generate})`, member);
       expect(machine.read(join(project.member, "webhook.yaml")))
         .to.include("no-host-network, paid-tier")
         .and.match(/image: \S+:v\d+$/m);
