@@ -118,14 +118,15 @@ for (const [manager, project] of [
     });
 
     it("generates manifests that the API server accepts", async () => {
-      const generate = findLine("npm run webhook:manifests").replace("npm", command);
-      await machine.sh(`${findLine("export IMAGE")}\n${generate}`, member);
-      // A failed run must keep the file, because a pruning tool would uninstall the server if it were empty.
-      await machine.sh(`! (${generate})`, member);
+      // `register` needs Pods.
+      const deploy = replace(findBlock("kubectl apply"), "npm run webhook:register", "true").replace("npm", command);
+      const env = { KUBECONFIG: plane.kubeconfig };
+      expect(await machine.sh(`${findLine("export IMAGE")}\n${deploy}`, member, env)).to.include("serverside-applied");
+      // A failed run must neither apply the old file nor empty it, which would make a pruning tool uninstall the server.
+      expect(await machine.sh(`! (${deploy})`, member, env)).not.to.include("serverside-applied");
       expect(machine.read(join(project.member, "webhook.yaml")))
         .to.include("no-host-network, paid-tier")
         .and.match(/image: \S+:v\d+$/m);
-      await machine.sh(findLine("kubectl apply"), member, { KUBECONFIG: plane.kubeconfig });
     });
 
     it("builds an image without dev dependencies, whose server reviews requests", async () => {
