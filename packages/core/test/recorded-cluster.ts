@@ -30,6 +30,7 @@ export function createRecordedCluster(): RecordedCluster {
     namespace: "gatewright-system",
     username: (options) => record("username", options, () => "gatewright"),
     listResources: (version, options) => record(`resources ${version}`, options, () => []),
+    listVersions: (group, options) => record(`versions ${group}`, options, () => []),
     get: (resource, name, options) =>
       record(`get ${resource} ${name}`, options, () => structuredClone(cluster.objects[name])),
     list: (resource, options) =>

@@ -24,6 +24,9 @@ export class ClassConnection implements ClusterConnection {
   listResources(...args: Args<"listResources">) {
     return this.#inner.listResources(...args);
   }
+  listVersions(...args: Args<"listVersions">) {
+    return this.#inner.listVersions(...args);
+  }
   get(...args: Args<"get">) {
     return this.#inner.get(...args);
   }

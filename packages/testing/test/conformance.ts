@@ -120,6 +120,10 @@ const readTests: Record<string, ClusterTest> = {
     equal(resources.includes("deployments") && resources.includes("deployments/scale"), true);
     deepEqual(await cluster.listResources("example.com/v7"), []);
   },
+  "lists the versions of an API group": async (cluster) => {
+    deepEqual((await cluster.listVersions("autoscaling")).toSorted(), ["v1", "v2"]);
+    deepEqual(await cluster.listVersions("missing.example.com"), []);
+  },
   "returns the user name and the namespace of the connection": async (cluster) => {
     ok((await cluster.username()).length > 0);
     match(cluster.namespace, /^[a-z0-9][-a-z0-9]*$/);

@@ -18,7 +18,7 @@ async function getWarnings(...keys: string[]): Promise<unknown[]> {
       operations: ["CREATE" as const],
     };
   });
-  const customResources = { "example.com/v1/widgets": { kind: "Widget" } };
+  const customResources = { "example.com/v1/widgets": { kind: "Widget" }, "example.com/v2/tools": { kind: "Tool" } };
   const warnings: unknown[] = [];
   const log = { warn: (fields: unknown) => void warnings.push(fields) } as unknown as Logger;
   const endpoints = [endpoint("a.example.com", "validate", { rules })];
@@ -35,6 +35,10 @@ describe("checkCustomResources(endpoints, connection, log)", () => {
 
   it("does not warn about a resource that a plugin reads as optional", async () => {
     expect(await getWarnings("example.com/v1/gadgets", "example.com/v1/gadgets/status")).to.be.empty;
+  });
+
+  it("does not blame the name of a resource that has another version", async () => {
+    expect(await getWarnings("example.com/v1/tools", "example.com/v2/tools")).to.be.empty;
   });
 
   it("does not warn about existing resources, wildcards and groups that are not installed", async () => {

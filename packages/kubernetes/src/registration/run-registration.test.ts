@@ -35,6 +35,32 @@ describe("startRegistration(options, context)", () => {
     expect((await readRegistered(connection)).mutate).to.equal(undefined);
   });
 
+  it("warns once each time that a webhook's API version is removed, even if discovery fails in between", async () => {
+    const cluster = createInstalledCluster();
+    let served: string[] | "down" = ["v1"];
+    let checkCount = 0;
+    const connection = {
+      ...cluster,
+      listVersions: async () => (served === "down" ? [] : served),
+      async listResources(apiVersion: string) {
+        if (apiVersion === "example.com/v1") checkCount++;
+        if (served === "down") throw new Error("service unavailable");
+        return served.some((version) => apiVersion === `example.com/${version}`) ? ["widgets"] : [];
+      },
+    };
+    const rules = [{ ...pods, apiGroups: ["example.com"], resources: ["widgets"] }];
+    const endpoints = [endpoint("a.example.com", "validate", { rules })];
+    const server = await servers.start(connection, { endpoints, checkMs: 5 });
+    const warningCounts: number[] = [];
+    for (const next of [["v1", "v2"], ["v2"], "down" as const, ["v2"], ["v1", "v2"], ["v2"]]) {
+      served = next;
+      const goal = checkCount + 3;
+      await waitUntil(() => checkCount >= goal, { what: "three checks" });
+      warningCounts.push(server.lines.filter((line) => /^warn: .* serves only v2/.test(line)).length);
+    }
+    expect(warningCounts).to.deep.equal([0, 1, 1, 1, 1, 2]);
+  });
+
   it("makes the ClusterRole the owner of the webhooks, and the namespace the owner of the ClusterRole", async () => {
     const connection = createInstalledCluster();
     await servers.start(connection);

@@ -85,6 +85,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     namespace: serverNamespace,
     username: (callOptions = {}) => call(callOptions, () => username),
     listResources: (apiVersion, callOptions = {}) => call(callOptions, () => resources.list(apiVersion)),
+    listVersions: (group, callOptions = {}) => call(callOptions, () => resources.listVersions(group)),
     get: (resource, name, { namespace, ...callOptions } = {}) =>
       call(callOptions, () => reads.get(resources.get(resource), name, namespace)),
     async list(resource, { namespace, name, labelSelector = "", limit, transform, ...callOptions } = {}) {

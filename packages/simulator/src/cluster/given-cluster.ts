@@ -114,6 +114,7 @@ class InMemoryGivenCluster implements GivenCluster {
       namespace: serverNamespace,
       username: async () => username,
       listResources: async (apiVersion) => this.#served.get(apiVersion) ?? [],
+      listVersions: () => Promise.reject(new Error("gatewright review doesn't know the versions of an API group")),
       get: async (resource, name, { namespace, plugin } = {}) => {
         if (this.#isNotServed(resource)) return undefined;
         const object = this.#reads.get(toReadResource(resource), name, namespace);

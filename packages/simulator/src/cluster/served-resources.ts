@@ -68,6 +68,15 @@ export class ResourceIndex {
     return [...builtin, ...customKeys.map((key) => key.slice(prefix.length))];
   }
 
+  /** Returns the versions of an API group, such as `v1` and `v2` for `autoscaling`. */
+  listVersions(group: string): string[] {
+    const builtin = builtinResources.filter((resource) => resource.group === group).flatMap(({ versions }) => versions);
+    const custom = Object.keys(this.#custom)
+      .flatMap((key) => parseResourceKey(key) ?? [])
+      .filter((parts) => parts.group === group);
+    return [...new Set([...builtin, ...custom.map(({ version }) => version)])];
+  }
+
   /** Returns the key of an object's resource, such as `apps/v1/deployments`. */
   getKey({ apiVersion, kind }: KubernetesObject): string {
     if (apiVersion === undefined || kind === undefined) {

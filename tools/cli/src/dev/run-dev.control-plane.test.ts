@@ -12,7 +12,7 @@ import { pluginModule, useConfigFolders } from "@gatewright/test-helpers/config-
 import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { CRD_NAME, widget, widgetCrd } from "../../../../packages/core/test/widgets.ts";
+import { CRD_NAME, GROUP, widget, widgetCrd } from "../../../../packages/core/test/widgets.ts";
 
 const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 
@@ -480,6 +480,30 @@ export default defineConfig({
     await interrupt(child);
     expect(getOutput().match(/^.*example\.com\/v1.*$/gm)).to.deep.equal([
       "! the cluster doesn't serve example.com/v1/widgets (read by a, b): install its CRD with kubectl apply, or fix the key in reads",
+    ]);
+  });
+
+  it("warns about a hook's version that the CRD in --sample lacks, at startup and after a save", async () => {
+    const toPlugin = (...versions: string[]) => {
+      const on = Object.fromEntries(versions.map((version) => [`${GROUP}/${version}/widgets`, ["CREATE"]]));
+      return `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+        export default definePlugin({ name: "a", validate: { on: ${JSON.stringify(on)}, handle() {} } });`;
+    };
+    const folder = await createFolder({
+      "gatewright.yaml": "webhooks: { a.example.com: { plugins: [{ plugin: ./a.ts }] } }",
+      "a.ts": toPlugin("v1"),
+      "crd.json": JSON.stringify(widgetCrd(["v2"])),
+    });
+    const { child, waitForOutput, getOutput } = spawnDev(folder, ["--sample", "crd.json"]);
+    await waitForOutput("Inspector:");
+    await writeFile(join(folder, "a.ts"), toPlugin("v1", "v2"));
+    await waitForOutput("a.ts saved");
+    await writeFile(join(folder, "a.ts"), toPlugin("v3"));
+    await waitForOutput("widgets in v3");
+    await interrupt(child);
+    expect(getOutput().match(/^! .* serves only v2/gm)).to.deep.equal([
+      `! the webhook a.example.com selects ${GROUP}/widgets in v1, but the cluster serves only v2`,
+      `! the webhook a.example.com selects ${GROUP}/widgets in v3, but the cluster serves only v2`,
     ]);
   });
 

@@ -206,6 +206,7 @@ function toReadOnly(connection: ClusterConnection, { server }: ScanOptions): Clu
     namespace: server?.namespace ?? connection.namespace,
     username: async (...args) => server?.username ?? connection.username(...args),
     listResources: (...args) => connection.listResources(...args),
+    listVersions: (...args) => connection.listVersions(...args),
     get: (...args) => connection.get(...args),
     list: (...args) => connection.list(...args),
     watch: (...args) => connection.watch(...args),
