@@ -1,71 +1,34 @@
-// Follows docs/conversion.md from the installation of an operator to the removal of its old version.
+// Follows docs/conversion.md from the installation of an operator to the removal of its old version, and checks that
+// no field is lost. `api-version-changes.test.ts` checks that the rules stay enforced.
 
-import { execFile } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { delimiter, dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { isDeepStrictEqual, promisify } from "node:util";
-import { type Conversion, createServer, definePlugin, type KubernetesObject, type Server } from "@gatewright/core";
+import { isDeepStrictEqual } from "node:util";
+import { type Conversion, createServer, definePlugin, type Server } from "@gatewright/core";
 import { connectCluster, registerWebhooks, selfManagedCertificate } from "@gatewright/kubernetes";
 import { startTcpProxy, type TcpProxy } from "@gatewright/test-helpers";
-import {
-  type ApiResponse,
-  type ControlPlane,
-  findControlPlane,
-  startControlPlane,
-  waitUntil,
-} from "@gatewright/testing/control-plane";
+import { type ApiResponse, type ControlPlane, startControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse } from "yaml";
-
-const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
-
-/** Returns the code blocks between a heading of the page and the next heading. */
-function getBlocks(heading: string): string[] {
-  const section = read("docs/conversion.md")
-    .split(/^#+ /m)
-    .find((text) => text.startsWith(`${heading}\n`));
-  return [...(section ?? "").matchAll(/```\w+\n(.*?)```/gs)].map(([, code = ""]) => code);
-}
-
-const documentedConversion = parse(getBlocks("Registration")[0] ?? "").spec.conversion;
-const [storeAgain = "", recordStoredVersions = "", removeConversion = ""] = getBlocks("Remove a version");
-
-/** A shell function in place of jq, which a machine may not have. */
-const JQ = `jq() { node --input-type=module -e '
-  import * as jq from "${import.meta.resolve("jq-wasm")}";
-  const args = process.argv.slice(1);
-  const input = Buffer.concat(await process.stdin.toArray()).toString();
-  console.log((await jq.raw(input, args.at(-1), args.slice(0, -1))).trimEnd());' -- "$@"; }`;
-
-const GROUP = "shop.example.com";
-const COUNT_FIELDS = { v1: "size", v2: "replicas" };
-type Version = keyof typeof COUNT_FIELDS;
-
-const rename = (from: string, to: string) => (widget: KubernetesObject) => {
-  // Server-side apply also converts objects without `spec`, or with null.
-  if (!widget["spec"]) return widget;
-  const { [from]: count, ...others } = widget["spec"] as Record<string, unknown>;
-  return { ...widget, spec: { ...others, [to]: count } };
-};
-const conversion: Conversion = {
-  resource: `${GROUP}/widgets`,
-  kind: "Widget",
-  hub: "v2",
-  versions: { v1: { toHub: rename("size", "replicas"), fromHub: rename("replicas", "size") } },
-};
+import {
+  type CrdVersions,
+  conversion,
+  documentedConversion,
+  GROUP,
+  read,
+  recordStoredVersions,
+  removeConversion,
+  runCommands,
+  storeAgain,
+  toPath,
+  toSpec,
+  toWidget,
+  until,
+  type Version,
+  writeCrd,
+} from "./widget-operator.ts";
 
 const plugin = definePlugin({ name: "any", validate: { on: { "v1/limitranges": ["CREATE"] }, handle() {} } });
-
-const toPath = (version: Version) => `/apis/${GROUP}/${version}/namespaces/default/widgets`;
-const toSpec = (version: Version, count = 3) => ({ colour: "red", [COUNT_FIELDS[version]]: count });
-const toWidget = (version: Version, metadata: object, spec?: object) => ({
-  apiVersion: `${GROUP}/${version}`,
-  kind: "Widget",
-  metadata,
-  spec,
-});
 
 // Each test continues with the cluster of the test before it.
 describe("an operator that follows docs/conversion.md, on a real API server", () => {
@@ -92,47 +55,9 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
     proxy.target = server.port;
   };
 
-  /** Writes the CustomResourceDefinition with a command of kubectl. */
-  const writeCrd = async (command: string, versions: Partial<Record<Version, "storage" | "served" | "unserved">>) => {
-    // No Service leads to a server outside of a cluster.
-    const clientConfig = {
-      url: `https://127.0.0.1:${proxy.port}${documentedConversion.webhook.clientConfig.service.path}`,
-    };
-    const hasOnlyV1 = "v1" in versions && !("v2" in versions);
-    const spec = {
-      group: GROUP,
-      scope: "Namespaced",
-      names: { kind: "Widget", plural: "widgets" },
-      ...(hasOnlyV1
-        ? {}
-        : { conversion: { ...documentedConversion, webhook: { ...documentedConversion.webhook, clientConfig } } }),
-      versions: Object.entries(versions).map(([name, use]) => {
-        const colour = { type: "string", maxLength: 20, "x-kubernetes-validations": [{ rule: "self == oldSelf" }] };
-        const fields = { colour, [COUNT_FIELDS[name as Version]]: { type: "integer" } };
-        const openAPIV3Schema = { type: "object", properties: { spec: { type: "object", properties: fields } } };
-        return { name, served: use !== "unserved", storage: use === "storage", schema: { openAPIV3Schema } };
-      }),
-    };
-    const type = { apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" };
-    const input = { ...type, metadata: { name: `widgets.${GROUP}` }, spec };
-    // kubectl replace fails if the server writes at the same time.
-    await until(`kubectl ${command}`, async () => {
-      const { exitCode, stderr } = await plane.kubectl([...command.split(" "), "-f", "-"], { input });
-      return expect(exitCode, stderr).to.equal(0);
-    });
-  };
-
-  const until = (what: string, check: () => unknown) =>
-    waitUntil(async () => Boolean(await check()), { what, timeoutMs: 120_000 });
-
-  /** Runs a code block of the page, and fails if it prints an error. */
-  const run = async (commands: string) => {
-    const { kubectl } = await findControlPlane();
-    const PATH = [dirname(process.execPath), dirname(kubectl), process.env["PATH"]].join(delimiter);
-    const env = { PATH, HOME: plane.dir, KUBECONFIG: plane.kubeconfig };
-    const { stderr } = await promisify(execFile)("bash", ["-c", `${JQ}\n${commands}`], { env });
-    return expect(stderr, stderr).to.equal("");
-  };
+  const changeCrd = (command: string, versions: CrdVersions) =>
+    writeCrd(plane, `https://127.0.0.1:${proxy.port}`, command, versions);
+  const run = (commands: string) => runCommands(plane, commands);
 
   const apply = (
     version: Version,
@@ -251,7 +176,7 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
 
   it("is installed with one version", async () => {
     await startServer([]);
-    await writeCrd("apply", { v1: "storage" });
+    await changeCrd("apply", { v1: "storage" });
     await until("the resource", async () => (await plane.request(toPath("v1"))).status === 200);
     for (const [created = "", applied = ""] of [SHARED, IDLE]) {
       await plane.request(toPath("v1"), { body: toWidget("v1", { name: created }, toSpec("v1")) });
@@ -264,14 +189,14 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
   it("loses no field when a version is added", async () => {
     startClients("v2");
     await startServer([conversion]);
-    await writeCrd("apply", { v1: "storage", v2: "served" });
+    await changeCrd("apply", { v1: "storage", v2: "served" });
     await expectClients("successes", "v1", "v2");
   });
 
   it("loses no field when the storage version changes, and keeps the caBundle in kubectl apply", async () => {
     await stopServer();
-    await writeCrd("apply", { v1: "served", v2: "storage" });
-    await writeCrd("apply --server-side", { v1: "served", v2: "storage" });
+    await changeCrd("apply", { v1: "served", v2: "storage" });
+    await changeCrd("apply --server-side", { v1: "served", v2: "storage" });
     const { stdout } = await plane.kubectl(["get", "crd", `widgets.${GROUP}`, "-o", "json"]);
     expect(JSON.parse(stdout).spec.conversion.webhook.clientConfig).to.have.property("caBundle");
     await startServer([conversion]);
@@ -280,25 +205,25 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
 
   it("loses no field when the CustomResourceDefinition is replaced twice", async () => {
     for (let count = 0; count < 2; count++) {
-      await writeCrd("replace", { v1: "served", v2: "storage" });
+      await changeCrd("replace", { v1: "served", v2: "storage" });
       await expectClients("successes", "v1", "v2");
     }
   });
 
   it("fails requests, and loses no field, when the CRD is replaced while no server runs", async () => {
     await stopServer();
-    await writeCrd("replace", { v1: "served", v2: "storage" });
+    await changeCrd("replace", { v1: "served", v2: "storage" });
     await expectClients("failures", "v1");
     await startServer([conversion]);
     await expectClients("successes", "v1", "v2");
   });
 
   it("loses no field when the old version is removed", async () => {
-    await writeCrd("apply", { v1: "unserved", v2: "storage" });
+    await changeCrd("apply", { v1: "unserved", v2: "storage" });
     await until("the end of v1", async () => (await plane.kubectl(["get", `widgets.v1.${GROUP}`])).exitCode !== 0);
     await until("a run without errors", () => run(storeAgain));
     await run(recordStoredVersions);
-    await writeCrd("apply", { v2: "storage" });
+    await changeCrd("apply", { v2: "storage" });
     await expectClients("successes", "v2");
     await startServer([]);
     await run(removeConversion);
