@@ -3,10 +3,10 @@ import { createPod, type PodSecurity, pod, withSpec } from "../test/pod.ts";
 import plugin from "./index.ts";
 import type { SecurityContext } from "./pod-security.ts";
 
-const CONFLICT = "runAsNonRoot specified, but runAsUser set to 0 (the root user)";
-const INHERITED = /^set to 0 \(the root user\), but the Pod has runAsNonRoot: true/;
+const CONFLICT = "uid 0 is root, which contradicts runAsNonRoot: true";
+const INHERITED = /^uid 0 is root, but the Pod has runAsNonRoot: true/;
 const COULD_BE_ROOT = "must be true if runAsUser is not set, because the image could run as root";
-const ROOT = "set to 0 (the root user), which is not allowed";
+const ROOT = "uid 0 is root, which is not allowed";
 const root = { runAsUser: 0 };
 const asksForRoot = { runAsNonRoot: false, runAsUser: 0 };
 const conflict = pod({ runAsNonRoot: true, runAsUser: 0 });

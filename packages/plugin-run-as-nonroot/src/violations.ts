@@ -19,10 +19,10 @@ interface Violation {
   readonly isSetByContainer: boolean;
 }
 
-const CONFLICT_MESSAGE = "runAsNonRoot specified, but runAsUser set to 0 (the root user)";
+const CONFLICT_MESSAGE = "uid 0 is root, which contradicts runAsNonRoot: true";
 /** Doesn't claim that the plugin set `runAsNonRoot`, because the Pod doesn't show who did. */
 const INHERITED_CONFLICT_MESSAGE =
-  "set to 0 (the root user), but the Pod has runAsNonRoot: true, which run-as-nonroot adds to Pods without this " +
+  "uid 0 is root, but the Pod has runAsNonRoot: true, which run-as-nonroot adds to Pods without this " +
   "field; for root, also set runAsNonRoot: false in this container";
 const POD_CONTEXT_PATH = "spec.securityContext";
 
@@ -64,7 +64,7 @@ function checkContainer(
   // Only strict mode denies a container that runs as root, or could, without a conflict.
   if (!strict) return undefined;
   if (effective.runAsUser === 0) {
-    return { key: "runAsUser", message: "set to 0 (the root user), which is not allowed", isSetByContainer: setsUid };
+    return { key: "runAsUser", message: "uid 0 is root, which is not allowed", isSetByContainer: setsUid };
   }
   if (!isSet(effective.runAsUser) && effective.runAsNonRoot !== true) {
     const message = "must be true if runAsUser is not set, because the image could run as root";

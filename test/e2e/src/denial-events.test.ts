@@ -34,7 +34,7 @@ describe("a server with the option events", () => {
     await bed.kubectl(["create", "-f", "-"], pod("web", rootUser));
     const [event] = await untilEvents(1);
     expect(event?.involvedObject).to.include({ kind: "Pod", name: "web" });
-    expect(event?.message).to.match(/^run-as-nonroot denied CREATE of pods "web" by ".+": runAsNonRoot specified/);
+    expect(event?.message).to.match(/^run-as-nonroot denied CREATE of pods "web" by ".+": uid 0 is root/);
   });
 
   it("writes the Event on the workload whose Pods are denied, where kubectl shows it", async () => {

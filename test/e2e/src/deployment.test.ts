@@ -50,7 +50,7 @@ describe("run-as-nonroot, for the Pods of a Deployment", () => {
     expect(error).to.equal(
       'admission webhook "pods.e2e.gatewright.dev" denied the request: ' +
         "spec.securityContext.runAsUser: " +
-        `runAsNonRoot specified, but runAsUser set to 0 (the root user) (from Deployment ${bed.namespace}/rooted)`,
+        `uid 0 is root, which contradicts runAsNonRoot: true (from Deployment ${bed.namespace}/rooted)`,
     );
   });
 });
@@ -66,7 +66,7 @@ describe("the option podTemplates, for a Deployment", () => {
     const { stderr } = await apply(deployment("rooted", rootUser));
     expect(stderr).to.equal(
       `Error from server (Forbidden): error when creating "STDIN": ${denialPrefix("spec.template.spec")}` +
-        "runAsNonRoot specified, but runAsUser set to 0 (the root user)\n",
+        "uid 0 is root, which contradicts runAsNonRoot: true\n",
     );
     expect((await apply(deployment("good"))).stderr).to.equal("");
     const { spec } = await bed.getStored("deployment/good");

@@ -8,7 +8,7 @@ import { service, useTestBed, webhookName } from "./test-fixture.ts";
 const rootUser = { runAsNonRoot: true, runAsUser: 0 };
 const rootDenial =
   `Error from server (Forbidden): error when creating "STDIN": admission webhook "${webhookName}" denied the ` +
-  "request: spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)\n";
+  "request: spec.securityContext.runAsUser: uid 0 is root, which contradicts runAsNonRoot: true\n";
 
 describe("a dry run, with run-as-nonroot", () => {
   const bed = useTestBed();

@@ -65,7 +65,7 @@ spec:
     expect(out).to.equal(`\
 ~ k8s/a.yaml:14:3  Pod default/web  run-as-nonroot would change spec.securityContext.runAsNonRoot, spec.securityContext.runAsUser
 ✕ k8s/a.yaml:20:53  Pod default/api  run-as-nonroot
-    spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)
+    spec.securityContext.runAsUser: uid 0 is root, which contradicts runAsNonRoot: true
 note  k8s/values.yaml:1:1 is not a Kubernetes object with a name
 3 objects: 1 denied, 1 changed
 `);
@@ -139,7 +139,7 @@ spec:
   template:
     spec: { ${spec}containers: [{ name: ui, image: "nginx:1" }] }
 `;
-    const message = "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
+    const message = "spec.securityContext.runAsUser: uid 0 is root, which contradicts runAsNonRoot: true";
 
     it("shows how the Pods will change, unless their template is the same as before", async () => {
       const { code, out } = await review(runAsNonRoot, ["-"], deployment());

@@ -15,7 +15,7 @@ webhooks:
   pods.example.com:
     plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }]
 `;
-const MESSAGE = "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
+const MESSAGE = "spec.securityContext.runAsUser: uid 0 is root, which contradicts runAsNonRoot: true";
 const asRoot = { securityContext: { runAsNonRoot: true, runAsUser: 0 } };
 const containers = [{ name: "main", image: "example.com/app:1" }];
 
