@@ -7,6 +7,8 @@ const CONFLICT = "uid 0 is root, which contradicts runAsNonRoot: true";
 const INHERITED = /^uid 0 is root, but the Pod has runAsNonRoot: true/;
 const COULD_BE_ROOT = "must be true if runAsUser is not set, because the image could run as root";
 const ROOT = "uid 0 is root, which is not allowed";
+const POD_UID = "this container sets no runAsUser and inherits uid 0 from the Pod";
+const POD_UID_CONFLICT = `${POD_UID}, which contradicts runAsNonRoot: true`;
 const root = { runAsUser: 0 };
 const asksForRoot = { runAsNonRoot: false, runAsUser: 0 };
 const conflict = pod({ runAsNonRoot: true, runAsUser: 0 });
@@ -109,7 +111,7 @@ PluginTester.run("run-as-nonroot", plugin, {
       "a Pod with uid 0, and runAsNonRoot: true in a container",
       [root, {}, imageUser],
       "containers[1].securityContext.runAsUser",
-      CONFLICT,
+      POD_UID_CONFLICT,
     ),
     denies(
       "a container with only uid 0, beside one that needs the defaults",
@@ -292,7 +294,14 @@ PluginTester.run("run-as-nonroot: ephemeral containers", plugin, {
       name: "an ephemeral container that inherits runAsNonRoot: true and uid 0",
       request: debugRequest({ runAsNonRoot: true, runAsUser: 0 }, [], [{}]),
       field: inEphemeral(0),
-      message: CONFLICT,
+      message: POD_UID_CONFLICT,
+    },
+    {
+      name: "an ephemeral container that inherits uid 0, if strict is true",
+      config: { strict: true },
+      request: debugRequest(asksForRoot, [], [{}]),
+      field: inEphemeral(0),
+      message: `${POD_UID}, which is not allowed`,
     },
     {
       name: "an ephemeral container without settings in a Pod without settings, if strict is true",
