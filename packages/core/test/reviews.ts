@@ -15,7 +15,7 @@ import type { PluginEntry, WebhookOptions } from "../src/webhook/options.ts";
 /** Returns an admission request in which the user `alice` creates a pod. `overrides` replaces fields of the request. */
 export function podRequest(overrides: Partial<AdmissionRequest> = {}): AdmissionRequest {
   return {
-    uid: "705ab4f5-6393-11e8-b7cc-42010a800002",
+    uid: "99bf802d-656c-46d4-af8d-5e93800e93f1",
     kind: { group: "", version: "v1", kind: "Pod" },
     resource: { group: "", version: "v1", resource: "pods" },
     requestKind: { group: "", version: "v1", kind: "Pod" },

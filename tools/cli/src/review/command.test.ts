@@ -179,7 +179,7 @@ spec:
     expect(await reviewJson(runAsNonRoot, ["-"], list)).to.have.length(1);
     const recorded = new URL("../../../../examples/server/reviews/conflict.json", import.meta.url);
     const [conflict] = await reviewJson(runAsNonRoot, [fileURLToPath(recorded)]);
-    expect(conflict).to.deep.include({ name: "pod-with-conflict", result: "denied" });
+    expect(conflict).to.deep.include({ name: "invoices", result: "denied" });
     expect(conflict?.messages[0]?.place.line).to.be.greaterThan(1);
   });
 
