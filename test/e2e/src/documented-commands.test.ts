@@ -141,7 +141,7 @@ describe("the commands in Markdown files", () => {
       git -c user.name=a -c user.email=a@example.com commit --quiet --allow-empty --message start
       git update-ref refs/remotes/origin/main HEAD
       cp samples/with-team.yaml k8s
-      cp '${resolve("tools/cli/test/crontabs.yaml")}' crd.yaml
+      cp '${resolve("tools/cli/test/reminders.yaml")}' crd.yaml
       kubectl create -f crd.yaml
       kubectl create deployment web --image=nginx
       kubectl create namespace etcd

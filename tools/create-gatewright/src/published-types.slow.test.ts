@@ -11,18 +11,18 @@ const CORE = fileURLToPath(new URL("../../../packages/core", import.meta.url));
 const getFolder = (name: string) => dirname(fileURLToPath(import.meta.resolve(`${name}/package.json`)));
 
 const KINDS = `declare module "@gatewright/core" {
-  interface Kinds { "stable.example.com/v1/crontabs": CronTab }
+  interface Kinds { "office.example.com/v1/reminders": Reminder }
 }`;
 
 /** Returns a type for the same resource, with another field in each package. */
-const cronTab = (field: string) => `import type { KubernetesObject } from "@gatewright/core";
-export interface CronTab extends KubernetesObject { spec: { ${field}: string } }`;
+const reminder = (field: string) => `import type { KubernetesObject } from "@gatewright/core";
+export interface Reminder extends KubernetesObject { spec: { ${field}: string } }`;
 
 const plugin = (field: string) => `import { definePlugin } from "@gatewright/core";
 export default definePlugin({
   name: "${field}",
   mutate: {
-    on: { "stable.example.com/v1/crontabs": ["CREATE"] },
+    on: { "office.example.com/v1/reminders": ["CREATE"] },
     handle({ object }) { if (object.spec) object.spec.${field} = "0 * * * *"; },
   },
 });`;
@@ -91,15 +91,15 @@ describe("types of a package from --template package", () => {
   it("do not collide with the kinds of other packages if each package declares its own in a .d.ts file", () => {
     for (const name of ["first", "second"]) {
       const errors = compile(join(root, "node_modules", name), {
-        "cron-tab.ts": cronTab(name),
-        "kinds.d.ts": `import type { CronTab } from "./cron-tab.ts";\n${KINDS}`,
+        "reminder.ts": reminder(name),
+        "kinds.d.ts": `import type { Reminder } from "./reminder.ts";\n${KINDS}`,
         "plugin.ts": plugin(name),
       });
       expect(errors).to.equal("");
     }
     const imports = 'import first from "first/plugin";\nimport second from "second/plugin";';
     const used = "export const all = [first(), second()];";
-    const own = [imports, cronTab("third"), KINDS, used, plugin("third")].join("\n");
+    const own = [imports, reminder("third"), KINDS, used, plugin("third")].join("\n");
     expect(compile(join(root, "user"), { "plugin.ts": own })).to.equal("");
   });
 });

@@ -466,7 +466,7 @@ export default defineConfig({
     const reads = `reads: {
       "example.com/v1/widgets": () => true,
       "example.com/v1/gadgets": { keep: () => true, optional: true },
-      "stable.example.com/v1/crontabs": () => true,
+      "office.example.com/v1/reminders": () => true,
     },`;
     const folder = await createFolder({
       "gatewright.yaml":
@@ -474,7 +474,7 @@ export default defineConfig({
       "a.ts": pluginModule("a", reads),
       "b.ts": pluginModule("b", reads),
     });
-    const crd = fileURLToPath(new URL("../../test/crontabs.yaml", import.meta.url));
+    const crd = fileURLToPath(new URL("../../test/reminders.yaml", import.meta.url));
     const { child, waitForOutput, getOutput } = spawnDev(folder, ["--sample", crd]);
     await waitForOutput("Inspector:");
     await interrupt(child);

@@ -12,8 +12,8 @@ import { runGatewright } from "../run-gatewright.ts";
 import { builtinTypes, findBuiltinType } from "./builtin-types.ts";
 import type { Schema } from "./schema.ts";
 
-const FILE = join(import.meta.dirname, "../../test/crontabs.yaml");
-const API = "/apis/stable.example.com/v1";
+const FILE = join(import.meta.dirname, "../../test/reminders.yaml");
+const API = "/apis/office.example.com/v1";
 
 async function run(...args: string[]) {
   const terminal = createTestTerminal();
@@ -37,17 +37,17 @@ describe("gatewright types, on a real API server", () => {
 
   it("writes the same text for the CRDs in a cluster as for their file", async () => {
     const cluster = ["--cluster", "--kubeconfig", plane.kubeconfig];
-    const { out } = await run(...cluster, "crontabs.stable.example.com", "calendars.stable.example.com");
+    const { out } = await run(...cluster, "reminders.office.example.com", "calendars.office.example.com");
     expect(out)
-      .to.include("CronTabV1")
+      .to.include("ReminderV1")
       .and.equal((await run(FILE)).out);
   });
 
   it("exits with 2 for a CRD that the cluster does not have", async () => {
     const cluster = ["--cluster", "--kubeconfig", plane.kubeconfig];
-    const missing = await run(...cluster, "crontab.stable.example.com");
+    const missing = await run(...cluster, "reminder.office.example.com");
     expect(missing).to.include({ code: 2, out: "" });
-    expect(missing.err).to.include("the cluster has no CustomResourceDefinition crontab.stable.example.com");
+    expect(missing.err).to.include("the cluster has no CustomResourceDefinition reminder.office.example.com");
   });
 
   it("recognizes each built-in type in the schemas of the API server", async function () {
@@ -76,12 +76,12 @@ describe("gatewright types, on a real API server", () => {
   });
 
   it("generates types that the requests from a real API server satisfy", async () => {
-    const on = { "stable.example.com/v1/*/*": ["*"], "v1/namespaces": ["CREATE"], "v1/configmaps": ["*"] } as const;
+    const on = { "office.example.com/v1/*/*": ["*"], "v1/namespaces": ["CREATE"], "v1/configmaps": ["*"] } as const;
     const seen: ValidateRequest<typeof on>[] = [];
     const handle = (request: ValidateRequest<typeof on>) => void seen.push(JSON.parse(JSON.stringify(request)));
     const plugin = definePlugin({
       name: "recorder",
-      mutate: { on: { "stable.example.com/v1/*/*": ["CREATE", "UPDATE"] }, handle },
+      mutate: { on: { "office.example.com/v1/*/*": ["CREATE", "UPDATE"] }, handle },
       validate: { on, handle },
     });
     const server = await createServer({
@@ -92,15 +92,15 @@ describe("gatewright types, on a real API server", () => {
     });
     const { unregister } = await registerServer(plane, server);
     try {
-      const crontabs = `${API}/namespaces/shop/crontabs`;
-      const cronTab = { apiVersion: "stable.example.com/v1", kind: "CronTab", spec: { schedule: "a", note: null } };
+      const reminders = `${API}/namespaces/shop/reminders`;
+      const reminder = { apiVersion: "office.example.com/v1", kind: "Reminder", spec: { schedule: "a", note: null } };
       await plane.request("/api/v1/namespaces", { body: { metadata: { name: "shop" } } });
       await plane.request("/api/v1/namespaces/shop/configmaps", { body: { metadata: { name: "a" } } });
-      await plane.request(crontabs, { body: { ...cronTab, metadata: { name: "a" } } });
-      await plane.request(`${crontabs}/a/scale`, { method: "PATCH", body: { spec: { replicas: 2 } } });
-      await plane.request(`${crontabs}/a/status`, { method: "PATCH", body: { status: { replicas: 2 } } });
-      await plane.request(crontabs, { method: "DELETE" });
-      const calendar = { apiVersion: "stable.example.com/v1", kind: "Calendar", metadata: { generateName: "a-" } };
+      await plane.request(reminders, { body: { ...reminder, metadata: { name: "a" } } });
+      await plane.request(`${reminders}/a/scale`, { method: "PATCH", body: { spec: { replicas: 2 } } });
+      await plane.request(`${reminders}/a/status`, { method: "PATCH", body: { status: { replicas: 2 } } });
+      await plane.request(reminders, { method: "DELETE" });
+      const calendar = { apiVersion: "office.example.com/v1", kind: "Calendar", metadata: { generateName: "a-" } };
       await plane.request(`${API}/calendars`, { body: calendar });
       // A mutator can receive a cluster-scoped custom resource without `metadata`, which the API server only rejects
       // afterwards. packages/kubernetes-types/README.md documents this exception to the types.
@@ -120,11 +120,11 @@ describe("gatewright types, on a real API server", () => {
     ).to.include.keys(
       "CREATE v1/namespaces shop",
       "CREATE v1/configmaps shop",
-      "CREATE stable.example.com/v1/crontabs shop",
-      "UPDATE stable.example.com/v1/crontabs/scale shop",
-      "UPDATE stable.example.com/v1/crontabs/status shop",
-      "DELETE stable.example.com/v1/crontabs shop",
-      "CREATE stable.example.com/v1/calendars undefined",
+      "CREATE office.example.com/v1/reminders shop",
+      "UPDATE office.example.com/v1/reminders/scale shop",
+      "UPDATE office.example.com/v1/reminders/status shop",
+      "DELETE office.example.com/v1/reminders shop",
+      "CREATE office.example.com/v1/calendars undefined",
     );
     const statements = seen.map(
       (request) => `(${JSON.stringify(request)}) satisfies ValidateRequest<{ "${keyOf(request)}": ["*"] }>;`,

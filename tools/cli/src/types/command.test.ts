@@ -9,19 +9,19 @@ import { runGatewright } from "../run-gatewright.ts";
 import { builtinTypes } from "./builtin-types.ts";
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
-const CRDS = read("../../test/crontabs.yaml");
+const CRDS = read("../../test/reminders.yaml");
 
 const PLUGIN = `
 import { defineConversion, definePlugin, type Kinds, type KubernetesObject, type ObjectMeta, type Unvalidated } from "@gatewright/core";
-import type { CronTabV1, CronTabV1alpha1, CronTabV1Spec, CronTabV2beta1 } from "./kinds.ts";
+import type { ReminderV1, ReminderV1alpha1, ReminderV1Spec, ReminderV2beta1 } from "./kinds.ts";
 import { same } from "./same.ts";
 // @ts-expect-error: a description is only a comment
 import { escaped } from "./kinds.ts";
 
-declare const spec: Required<CronTabV1Spec>;
+declare const spec: Required<ReminderV1Spec>;
 same<"Allow" | 'For"bid'>()(spec.policy);
 same<string | number>()(spec.port);
-declare const stored: CronTabV1;
+declare const stored: ReminderV1;
 same<string>()(stored.spec.schedule);
 same<number>()(stored.spec.replicas);
 same<(string | number)[]>()(spec.ports);
@@ -33,26 +33,26 @@ same<boolean>()(spec["odd: name"]);
 same<{ debug?: boolean; [key: string]: unknown }>()(spec.values);
 same<{ apiVersion: string; kind: string; metadata?: ObjectMeta; [key: string]: unknown }>()(spec.resource);
 same<NonNullable<Kinds["apps/v1/deployments"]["spec"]["selector"]>>()(spec.selector);
-export const objects = (...all: [CronTabV1, CronTabV2beta1, CronTabV1alpha1]): KubernetesObject[] => all;
+export const objects = (...all: [ReminderV1, ReminderV2beta1, ReminderV1alpha1]): KubernetesObject[] => all;
 same<{ metadata?: { name: string }; spec?: string }>()(spec.template);
 
 const convert = { toHub: () => ({ spec: undefined }), fromHub: () => ({}) };
-const resource = "stable.example.com/crontabs";
-defineConversion({ resource, kind: "CronTab", hub: "v1", versions: { v2beta1: convert, v1alpha1: convert } });
+const resource = "office.example.com/reminders";
+defineConversion({ resource, kind: "Reminder", hub: "v1", versions: { v2beta1: convert, v1alpha1: convert } });
 // @ts-expect-error: objects can be stored in a version that is not served
-defineConversion({ resource, kind: "CronTab", hub: "v1", versions: { v2beta1: convert } });
+defineConversion({ resource, kind: "Reminder", hub: "v1", versions: { v2beta1: convert } });
 
 definePlugin({
   name: "unserved",
   // @ts-expect-error: no request has a version that is not served
-  validate: { on: { "stable.example.com/v1alpha1/crontabs": ["CREATE"] }, handle: ({ object }) => void object },
+  validate: { on: { "office.example.com/v1alpha1/reminders": ["CREATE"] }, handle: ({ object }) => void object },
 });
 
 export default definePlugin({
   name: "typed",
   mutate: [
     {
-      on: { "stable.example.com/v1/crontabs": ["CREATE", "UPDATE"] },
+      on: { "office.example.com/v1/reminders": ["CREATE", "UPDATE"] },
       handle({ object, namespace }) {
         same<string>()(namespace);
         same<ObjectMeta>()(object.metadata);
@@ -66,11 +66,11 @@ export default definePlugin({
       },
     },
     {
-      on: { "stable.example.com/*/crontabs": ["CREATE"] },
-      handle: ({ object }) => same<Unvalidated<CronTabV1> | Unvalidated<CronTabV2beta1>>()(object),
+      on: { "office.example.com/*/reminders": ["CREATE"] },
+      handle: ({ object }) => same<Unvalidated<ReminderV1> | Unvalidated<ReminderV2beta1>>()(object),
     },
     {
-      on: { "stable.example.com/v1/crontabs/scale": ["UPDATE"] },
+      on: { "office.example.com/v1/reminders/scale": ["UPDATE"] },
       handle({ object, operation, namespace }) {
         same<"Scale">()(object.kind);
         same<"UPDATE">()(operation);
@@ -78,7 +78,7 @@ export default definePlugin({
       },
     },
     {
-      on: { "stable.example.com/v1/calendars": ["CREATE"] },
+      on: { "office.example.com/v1/calendars": ["CREATE"] },
       handle: ({ namespace }) => same<string | undefined>()(namespace),
     },
   ],
@@ -101,7 +101,7 @@ describe("gatewright types", () => {
   it("writes types that compile with only @gatewright/core", async function () {
     this.timeout(60_000);
     const { out } = await run("crd.yaml");
-    expect(out).to.include("/** Runs a command on a schedule. */").and.include("selector?: LabelSelector;");
+    expect(out).to.include("/** Sends a message on a schedule. */").and.include("selector?: LabelSelector;");
     expect(out.match(/A repeated type/g)).to.have.length(1);
     const files = {
       "kinds.ts": out,
@@ -120,8 +120,8 @@ describe("gatewright types", () => {
   });
 
   it("adds the group to the names if two groups have the same kind", async () => {
-    const { out } = await run("crd.yaml -", CRDS.replaceAll("stable.example.com", "other.io"));
-    expect(out).to.include("interface OtherIoCronTabV1 ").and.include("interface StableExampleComCronTabV1 ");
+    const { out } = await run("crd.yaml -", CRDS.replaceAll("office.example.com", "other.io"));
+    expect(out).to.include("interface OtherIoReminderV1 ").and.include("interface OfficeExampleComReminderV1 ");
   });
 
   it("fails with --check if the file is missing or out of date, and does not write the file", async () => {
@@ -153,9 +153,9 @@ describe("gatewright types", () => {
     ["missing.yaml", "", "missing.yaml cannot be read"],
     ["crd.yaml --check", "", "add --out"],
     ["crd.yaml --context a", "", "need --cluster"],
-    ["crd.yaml -", CRDS.replace("Allow", "Permit"), "different definitions of crontabs.stable.example.com"],
+    ["crd.yaml -", CRDS.replace("Allow", "Permit"), "different definitions of reminders.office.example.com"],
     ["-", CRDS.replace("k8s.io/v1", "k8s.io/v1beta1"), "apiVersion must be apiextensions.k8s.io/v1"],
-    ["-", CRDS.replace("kind: CronTab", 'kind: "A; run()"'), "spec.names.kind must be a name"],
+    ["-", CRDS.replace("kind: Reminder", 'kind: "A; run()"'), "spec.names.kind must be a name"],
     ["-", CRDS.replace("type: boolean", 'type: "A; run()"'), "odd: name.type must be one of"],
     ["-", CRDS.replace("openAPIV3Schema", "other"), "spec.versions.0.schema.openAPIV3Schema must be a schema"],
   ];

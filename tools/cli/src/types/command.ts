@@ -18,7 +18,7 @@ export function typesCommand(terminal: Terminal): Command {
   const command = new Command("types")
     .summary("generate TypeScript types for custom resources")
     .description(
-      "Generates a type for each version of a CustomResourceDefinition, such as CronTabV1. Plugins that name the resource then get typed objects.",
+      "Generates a type for each version of a CustomResourceDefinition, such as ReminderV1. Plugins that name the resource then get typed objects.",
     )
     .argument("<crds...>", "files, folders, or - for standard input; with --cluster, names of CRDs")
     .option("--out <file>", "output file (default: standard output)")
@@ -28,7 +28,7 @@ export function typesCommand(terminal: Terminal): Command {
   return addExamples(command, [
     ["gatewright types crd.yaml --out plugins/kinds.ts", "types for the CRDs in a file"],
     ["gatewright types crd.yaml --out plugins/kinds.ts --check", "in CI"],
-    ["gatewright types --cluster crontabs.stable.example.com", "for an installed CRD"],
+    ["gatewright types --cluster reminders.office.example.com", "for an installed CRD"],
   ]);
 }
 

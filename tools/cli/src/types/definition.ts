@@ -20,7 +20,7 @@ export interface Version {
 }
 
 const DNS_LABEL = /^[a-z][a-z\d-]*$/;
-/** Matches a name with at least one dot, such as `example.com` or `crontabs.example.com`. */
+/** Matches a name with at least one dot, such as `example.com` or `reminders.example.com`. */
 export const DOMAIN_NAME = /^[a-z\d-]+(?:\.[a-z\d-]+)+$/;
 const SCHEMA_TYPES: readonly unknown[] = ["array", "boolean", "integer", "number", "object", "string"];
 
@@ -45,8 +45,8 @@ export function parseDefinition(object: unknown, source: string): Definition {
 
   requireString("apiVersion", /^apiextensions\.k8s\.io\/v1$/, "apiextensions.k8s.io/v1");
   const group = requireString("spec.group", DOMAIN_NAME, "a domain, such as example.com");
-  const kind = requireString("spec.names.kind", /^[A-Za-z][A-Za-z\d-]*$/, "a name, such as CronTab");
-  const plural = requireString("spec.names.plural", DNS_LABEL, "a name, such as crontabs");
+  const kind = requireString("spec.names.kind", /^[A-Za-z][A-Za-z\d-]*$/, "a name, such as Reminder");
+  const plural = requireString("spec.names.plural", DNS_LABEL, "a name, such as reminders");
   const scope = requireString("spec.scope", /^(?:Cluster|Namespaced)$/, "Cluster or Namespaced") as Definition["scope"];
   const rawVersions = read("spec.versions");
   if (!Array.isArray(rawVersions) || rawVersions.length === 0) {

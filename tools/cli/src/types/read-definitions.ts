@@ -57,7 +57,7 @@ function describeOtherKinds(objects: readonly SourceObject[]): string {
 }
 
 /**
- * Reads CustomResourceDefinitions from a cluster, by names such as `crontabs.stable.example.com`.
+ * Reads CustomResourceDefinitions from a cluster, by names such as `reminders.office.example.com`.
  *
  * @throws CommandError if a definition does not exist
  */

@@ -22,7 +22,7 @@ interface FileState {
 /** Returns the type of a nested object with fields, which is the value or an item of the field `name`. */
 type ToNestedType = (schema: Schema, name: string) => string;
 
-/** Returns a module that exports a type for each version, such as `CronTabV1`, and adds them to `Kinds`. */
+/** Returns a module that exports a type for each version, such as `ReminderV1`, and adds them to `Kinds`. */
 export function generateTypesFile(definitions: readonly Definition[]): string {
   const file: FileState = {
     usedBuiltins: new Set(),
@@ -112,7 +112,7 @@ function findRepeatedTypes(definitions: readonly Definition[]): Set<string> {
   return repeated;
 }
 
-/** Declares the type of a version, and the types of its `spec` and `status`, such as `CronTabV1Spec`. */
+/** Declares the type of a version, and the types of its `spec` and `status`, such as `ReminderV1Spec`. */
 function declareVersion(name: string, { group, kind }: Definition, version: Version, file: FileState): string[] {
   const { schema, subresources } = version;
   const nestedDeclarations: string[] = [];
@@ -193,7 +193,7 @@ function getDescription({ description }: Schema): string | undefined {
   return description?.replaceAll(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, "").replaceAll(/(?<!\w)@/g, "\\@");
 }
 
-/** Converts text to an identifier: `example.com-CronTab-v1` becomes `ExampleComCronTabV1`. */
+/** Converts text to an identifier: `example.com-Reminder-v1` becomes `ExampleComReminderV1`. */
 function toPascalCase(text: string): string {
   const name = text.replaceAll(/(?:^\W*|\W+)(\w?)/g, (_, letter: string) => letter.toUpperCase());
   return /^\d/.test(name) ? `_${name}` : name;

@@ -1,10 +1,10 @@
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: { name: crontabs.stable.example.com }
+metadata: { name: reminders.office.example.com }
 spec:
-  group: stable.example.com
+  group: office.example.com
   scope: Namespaced
-  names: { kind: CronTab, plural: crontabs }
+  names: { kind: Reminder, plural: reminders }
   versions:
     - name: v1
       served: true
@@ -15,7 +15,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Runs a command on a schedule.
+          description: Sends a message on a schedule.
           required: [spec]
           properties:
             metadata: { type: object }
@@ -77,9 +77,9 @@ spec:
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: { name: calendars.stable.example.com }
+metadata: { name: calendars.office.example.com }
 spec:
-  group: stable.example.com
+  group: office.example.com
   scope: Cluster
   names: { kind: Calendar, plural: calendars }
   versions:
