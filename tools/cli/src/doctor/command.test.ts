@@ -54,8 +54,8 @@ describe("gatewright doctor", () => {
   it("wraps lines at the width of a terminal, but not in a pipe", async () => {
     const isTTY = { stdin: false, stdout: true, stderr: false };
     const terminal = createTestTerminal({ cwd, isTTY, columns: 60 });
-    await runGatewright(["doctor", "published/cert-manager.yaml"], terminal);
-    const { out } = await doctor(["published/cert-manager.yaml"]);
+    await runGatewright(["doctor", "flawed/queue-operator.yaml"], terminal);
+    const { out } = await doctor(["flawed/queue-operator.yaml"]);
     expect(terminal.out().split("\n").length).to.be.above(out.split("\n").length);
     expect(terminal.out()).not.to.match(/^ {4}[A-Z].{56}/m);
     expect(terminal.out().split(/\s+/)).to.deep.equal(out.split(/\s+/));

@@ -13,7 +13,7 @@ const terminal = createTestTerminal({ cwd });
 const getFindings = (objects: readonly SourceObject[], now = new Date()) =>
   inspectWebhooks({ objects, complete: false, now }).findings;
 
-/** Returns the errors and warnings, each with its webhook: `warning GWD126 validation.gatekeeper.sh`. */
+/** Returns the errors and warnings, each with its webhook: `warning GWD126 budget.costs.example.com`. */
 const listProblems = (objects: readonly SourceObject[]) =>
   getFindings(objects)
     .filter(({ severity }) => severity !== "info")
@@ -39,37 +39,34 @@ describe("gatewright doctor, for complete configurations", () => {
   });
 
   const expectedProblems: Record<string, readonly string[]> = {
-    "cert-manager": [
-      "warning GWD113 webhook.cert-manager.io",
-      "warning GWD501 webhook.cert-manager.io",
-      "warning GWD501 webhook.cert-manager.io",
-      "warning GWD502 webhook.cert-manager.io",
-      "warning GWD605 Deployment/cert-manager/cert-manager-webhook",
+    "queue-operator": [
+      "warning GWD113 limits.queues.example.com",
+      "warning GWD501 defaults.queues.example.com",
+      "warning GWD501 limits.queues.example.com",
+      "warning GWD502 defaults.queues.example.com",
+      "warning GWD605 Deployment/queues/operator",
     ],
-    gatekeeper: [
-      "warning GWD101 validation.gatekeeper.sh",
-      "warning GWD102 validation.gatekeeper.sh",
-      "warning GWD112 validation.gatekeeper.sh",
-      "warning GWD113 validation.gatekeeper.sh",
-      "warning GWD126 validation.gatekeeper.sh",
-      "warning GWD401 mutation.gatekeeper.sh",
-      "warning GWD401 validation.gatekeeper.sh",
-      "warning GWD401 check-ignore-label.gatekeeper.sh",
-      "warning GWD801 mutation.gatekeeper.sh",
-      "warning GWD801 validation.gatekeeper.sh",
+    "cost-tracker": [
+      "warning GWD101 budget.costs.example.com",
+      "warning GWD102 budget.costs.example.com",
+      "warning GWD112 budget.costs.example.com",
+      "warning GWD113 budget.costs.example.com",
+      "warning GWD126 budget.costs.example.com",
+      "warning GWD401 label.costs.example.com",
+      "warning GWD401 budget.costs.example.com",
+      "warning GWD401 owner.costs.example.com",
+      "warning GWD801 label.costs.example.com",
+      "warning GWD801 budget.costs.example.com",
     ],
-    "ingress-nginx": [
-      "warning GWD401 validate.nginx.ingress.kubernetes.io",
-      "warning GWD605 Deployment/ingress-nginx/ingress-nginx-controller",
-    ],
+    "host-checker": ["warning GWD401 hosts.edge.example.com", "warning GWD605 Deployment/edge/host-checker"],
   };
   const expectedBlocked: Record<string, readonly string[]> = {
-    "cert-manager": ["namespace-deletion: unless"],
-    gatekeeper: ["namespaces-created: no"],
+    "queue-operator": ["namespace-deletion: unless"],
+    "cost-tracker": ["namespaces-created: no"],
   };
   for (const [name, problems] of Object.entries(expectedProblems)) {
-    it(`finds the problems and the blocked operations in the published manifests of ${name}`, async () => {
-      const { objects } = await readManifests(terminal, [`published/${name}.yaml`]);
+    it(`finds the problems and the blocked operations in the manifests of ${name}`, async () => {
+      const { objects } = await readManifests(terminal, [`flawed/${name}.yaml`]);
       expect(listProblems(objects)).to.deep.equal(problems);
       const blocked = inspectWebhooks({ objects, complete: false })
         .outage.filter(({ works }) => works !== "yes")
