@@ -58,7 +58,7 @@ describe("createFakeCluster({ objects, customResources })", () => {
       createFakeCluster()
         .list(resource)
         .then(String, ({ message }: Error) => message);
-    const prefix = "the server could not find the requested resource";
+    const prefix = "the cluster does not serve this resource";
     expect(await messageOf("v1/configmap")).to.equal(`${prefix} (did you mean "v1/configmaps"?)`);
     expect(await messageOf("networking.k8s.io/v1/ingress")).to.equal(
       `${prefix} (did you mean "networking.k8s.io/v1/ingresses"?)`,

@@ -1,4 +1,4 @@
-/** The errors of the fake cluster, worded like the API server's. Source: apimachinery/pkg/api/errors/errors.go */
+/** The errors of the fake cluster, with the API server's statuses and reasons (apimachinery/pkg/api/errors). */
 import { ClusterError } from "@gatewright/core";
 
 const createError = (status: number, reason: string, message: string): ClusterError =>
@@ -11,13 +11,13 @@ export const formatResource = (group: string, resource: string): string =>
 /**
  * Creates a 404 error for a resource that the fake cluster doesn't serve.
  *
- * @param hint - advice for the author of the test, which is not in the API server's own message
+ * @param hint - advice for the author of the test
  */
 export const notServed = (hint: string): ClusterError =>
-  createError(404, "NotFound", `the server could not find the requested resource (${hint})`);
+  createError(404, "NotFound", `the cluster does not serve this resource (${hint})`);
 
 export const notAllowed = (hint?: string): ClusterError => {
-  const message = "the server does not allow this method on the requested resource";
+  const message = "this resource does not support the method";
   return createError(405, "MethodNotAllowed", hint === undefined ? message : `${message} (${hint})`);
 };
 
@@ -33,7 +33,7 @@ export const alreadyExists = (resource: string, name: string): ClusterError =>
   createError(409, "AlreadyExists", `${resource} "${name}" already exists`);
 
 export const conflict = (resource: string, name: string, detail: string): ClusterError =>
-  createError(409, "Conflict", `Operation cannot be fulfilled on ${resource} "${name}": ${detail}`);
+  createError(409, "Conflict", `cannot change ${resource} "${name}": ${detail}`);
 
 export const invalid = (resource: string, name: string, detail: string): ClusterError =>
   createError(422, "Invalid", `${resource} "${name}" is invalid: ${detail}`);
@@ -41,12 +41,7 @@ export const invalid = (resource: string, name: string, detail: string): Cluster
 export const badRequest = (message: string): ClusterError => createError(400, "BadRequest", message);
 
 export const namespaceTerminating = (resource: string, name: string, namespace: string): ClusterError =>
-  createError(
-    403,
-    "Forbidden",
-    `${resource} "${name}" is forbidden: unable to create new content in namespace ${namespace} ` +
-      "because it is being terminated",
-  );
+  createError(403, "Forbidden", `cannot create ${resource} "${name}": namespace ${namespace} is being terminated`);
 
 /** Creates the error for a watch that starts at a `resourceVersion` whose events are gone. */
 export const expired = (): ClusterError => createError(410, "Expired", "too old resource version");

@@ -68,8 +68,7 @@ export class ObjectWriter {
       throw conflict(served.groupResource, name, `the UID in the precondition is ${uid}`);
     }
     if (resourceVersion !== undefined && resourceVersion !== before.metadata.resourceVersion) {
-      const detail = "the object has been modified; please apply your changes to the latest version and try again";
-      throw conflict(served.groupResource, name, detail);
+      throw conflict(served.groupResource, name, `the object has been modified since version ${resourceVersion}`);
     }
     const after = prepareForUpdate(before, object, served);
     // As in the API server, an update without changes creates no event and no new resourceVersion.
