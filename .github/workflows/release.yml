@@ -25,7 +25,6 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24, package-manager-cache: false }
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npm run build
       - run: npm run pack:packages
       - name: Publish the packages that npm does not have yet
         run: |

@@ -58,7 +58,7 @@ export interface PodProxyOptions {
 export interface ServiceProxyOptions {
   apiVersion: "v1";
   kind: "ServiceProxyOptions";
-  /** The path below the service: `/_search?q=user`. */
+  /** The path below the service: `/orders?page=2`. */
   path?: string;
 }
 
