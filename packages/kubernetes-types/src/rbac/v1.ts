@@ -2,144 +2,58 @@
 
 import type { LabelSelector, ObjectMeta } from "../meta/v1.ts";
 
-/** AggregationRule describes how to locate ClusterRoles to aggregate into the ClusterRole */
 export interface AggregationRule {
-  /**
-   * ClusterRoleSelectors holds a list of selectors which will be used to find ClusterRoles and
-   * create the rules. If any of the selectors match, then the ClusterRole's permissions will be
-   * added
-   */
   clusterRoleSelectors?: LabelSelector[];
 }
 
-/**
- * ClusterRole is a cluster level, logical grouping of PolicyRules that can be referenced as a unit
- * by a RoleBinding or ClusterRoleBinding.
- */
 export interface ClusterRole {
   apiVersion: "rbac.authorization.k8s.io/v1";
   kind: "ClusterRole";
-  /** Standard object's metadata. */
   metadata: ObjectMeta;
-  /**
-   * AggregationRule is an optional field that describes how to build the Rules for this ClusterRole.
-   * If AggregationRule is set, then the Rules are controller managed and direct changes to Rules
-   * will be stomped by the controller.
-   */
   aggregationRule?: AggregationRule;
-  /** Rules holds all the PolicyRules for this ClusterRole */
   rules?: PolicyRule[] | null;
 }
 
-/**
- * ClusterRoleBinding references a ClusterRole, but not contain it. It can reference a ClusterRole in
- * the global namespace, and adds who information via Subject.
- */
 export interface ClusterRoleBinding {
   apiVersion: "rbac.authorization.k8s.io/v1";
   kind: "ClusterRoleBinding";
-  /** Standard object's metadata. */
   metadata: ObjectMeta;
-  /**
-   * RoleRef can only reference a ClusterRole in the global namespace. If the RoleRef cannot be
-   * resolved, the Authorizer must return an error. This field is immutable.
-   */
   roleRef: RoleRef;
-  /** Subjects holds references to the objects the role applies to. */
   subjects?: Subject[];
 }
 
-/**
- * PolicyRule holds information that describes a policy rule, but does not contain information about
- * who the rule applies to or which namespace the rule applies to.
- */
 export interface PolicyRule {
-  /** APIGroups is the name of the APIGroup that contains the resources. */
   apiGroups?: string[];
-  /**
-   * NonResourceURLs is a set of partial urls that a user should have access to. *s are allowed, but
-   * only as the full, final step in the path Since non-resource URLs are not namespaced, this field
-   * is only applicable for ClusterRoles referenced from a ClusterRoleBinding.
-   */
   nonResourceURLs?: string[];
-  /**
-   * ResourceNames is an optional white list of names that the rule applies to. An empty set means
-   * that everything is allowed.
-   */
   resourceNames?: string[];
-  /** Resources is a list of resources this rule applies to. '*' represents all resources. */
   resources?: string[];
-  /**
-   * Verbs is a list of Verbs that apply to ALL the ResourceKinds contained in this rule. '*'
-   * represents all verbs.
-   */
   verbs: string[] | null;
 }
 
-/**
- * Role is a namespaced, logical grouping of PolicyRules that can be referenced as a unit by a
- * RoleBinding.
- */
 export interface Role {
   apiVersion: "rbac.authorization.k8s.io/v1";
   kind: "Role";
-  /** Standard object's metadata. */
   metadata: ObjectMeta;
-  /** Rules holds all the PolicyRules for this Role */
   rules?: PolicyRule[] | null;
 }
 
-/**
- * RoleBinding references a role, but does not contain it. It can reference a Role in the same
- * namespace or a ClusterRole in the global namespace. It adds who information via Subjects and
- * namespace information by which namespace it exists in.
- */
 export interface RoleBinding {
   apiVersion: "rbac.authorization.k8s.io/v1";
   kind: "RoleBinding";
-  /** Standard object's metadata. */
   metadata: ObjectMeta;
-  /**
-   * RoleRef can reference a Role in the current namespace or a ClusterRole in the global namespace.
-   * If the RoleRef cannot be resolved, the Authorizer must return an error. This field is immutable.
-   */
   roleRef: RoleRef;
-  /** Subjects holds references to the objects the role applies to. */
   subjects?: Subject[];
 }
 
-/** RoleRef contains information that points to the role being used */
 export interface RoleRef {
-  /** Kind is the type of resource being referenced */
   kind: string;
-  /** APIGroup is the group for the resource being referenced */
   apiGroup?: string;
-  /** Name is the name of resource being referenced */
   name: string;
 }
 
-/**
- * Subject contains a reference to the object or user identities a role binding applies to. This can
- * either hold a direct API object reference, or a value for non-objects such as user and group
- * names.
- */
 export interface Subject {
-  /**
-   * Kind of object being referenced. Values defined by this API group are "User", "Group", and
-   * "ServiceAccount". If the Authorizer does not recognized the kind value, the Authorizer should
-   * report an error.
-   */
   kind: string;
-  /**
-   * APIGroup holds the API group of the referenced subject. Defaults to "" for ServiceAccount
-   * subjects. Defaults to "rbac.authorization.k8s.io" for User and Group subjects.
-   */
   apiGroup?: string;
-  /** Name of the object being referenced. */
   name: string;
-  /**
-   * Namespace of the referenced object. If the object kind is non-namespace, such as "User" or
-   * "Group", and this value is not empty the Authorizer should report an error.
-   */
   namespace?: string;
 }
