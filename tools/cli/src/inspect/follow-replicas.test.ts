@@ -1,5 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
+import { duplexPair } from "node:stream";
+import { mock } from "node:test";
 import { type Inspector, type RecordedReview, ReviewStore, startInspector } from "@gatewright/inspector";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import type { V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
@@ -85,5 +87,28 @@ describe("followReplicas(options)", () => {
     expect(replicas.plugins()).to.deep.equal(["plugin of new"]);
     // The inspector of a starting replica does not respond yet.
     expect(lines.join("\n")).not.to.include("starting");
+  });
+
+  it("reports a replica that accepts the connection, but never responds", async () => {
+    const [local, remote] = duplexPair();
+    const logged = Promise.withResolvers<string>();
+    mock.timers.enable({ apis: ["setTimeout"] });
+    const replicas = followReplicas({
+      namespace: "gatewright-system",
+      labelSelector: "app=gatewright",
+      port: 8400,
+      client: {
+        list: async () => [{ metadata: { name: "silent", uid: "1" }, status: { phase: "Running" } }],
+        connect: async () => local,
+      },
+      onReview() {},
+      log: logged.resolve,
+    });
+    await once(remote, "data");
+    mock.timers.tick(40_000);
+    mock.timers.reset();
+    const line = await logged.promise;
+    replicas.close();
+    expect(line).to.equal("silent: the replica is not responding");
   });
 });

@@ -11,6 +11,7 @@ const RETRY_MS = 2_000;
 
 /** A connection that is silent for this long is considered dead, because replicas send `alive` every 15 seconds. */
 const SILENCE_MS = 40_000;
+const NOT_RESPONDING = "the replica is not responding";
 
 /** Reviews remembered per replica, to skip those that it resends after a reconnect. A replica stores fewer. */
 const MAX_SEEN = 1_000;
@@ -140,7 +141,7 @@ class ReplicaFollower implements FollowedReplicas {
 
   async #readEvents(replica: Replica): Promise<void> {
     const response = await this.#call(replica, "/api/events");
-    const silenceTimer = setTimeout(() => response.destroy(new Error("the replica is not responding")), SILENCE_MS);
+    const silenceTimer = setTimeout(() => response.destroy(new Error(NOT_RESPONDING)), SILENCE_MS);
     try {
       let partialLine = "";
       for await (const chunk of response.setEncoding("utf8") as AsyncIterable<string>) {
@@ -181,7 +182,8 @@ class ReplicaFollower implements FollowedReplicas {
       headers: { Host: "127.0.0.1" },
       createConnection: () => connection,
     }).end(body && JSON.stringify(body));
-    const [response] = (await once(request, "response")) as [IncomingMessage];
+    const timer = setTimeout(() => request.destroy(new Error(NOT_RESPONDING)), SILENCE_MS);
+    const [response] = (await once(request, "response").finally(() => clearTimeout(timer))) as [IncomingMessage];
     if (response.statusCode !== 200) throw new Error(await text(response));
     return response;
   }

@@ -1,12 +1,13 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, createServer as createTcpServer } from "node:net";
 import { delimiter, join } from "node:path";
+import { mock } from "node:test";
 import type { V1ContainerState } from "@kubernetes/client-node";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
-import { WebSocketServer } from "ws";
+import { type WebSocket, WebSocketServer } from "ws";
 import { createCa, issuePair } from "../../../../packages/core/test/company-pki.ts";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
 import { connectToPods } from "./pod-client.ts";
@@ -15,16 +16,21 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
   const folder = useConfigurationFolder();
   const server = createServer();
   const sockets = new WebSocketServer({ server, handleProtocols: () => "v4.channel.k8s.io" });
-  before(async () => {
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    const { port } = server.address() as AddressInfo;
+  async function writeKubeconfig(file: string, { port }: AddressInfo) {
     const cluster = { server: `http://127.0.0.1:${port}`, "insecure-skip-tls-verify": true };
     const clusters = [{ name: "a", cluster }];
     const contexts = [{ name: "a", context: { cluster: "a", user: "a" } }];
     const config = { clusters, contexts, users: [{ name: "a" }], "current-context": "a" };
-    await folder.write("kubeconfig", JSON.stringify(config));
+    await folder.write(file, JSON.stringify(config));
+  }
+  before(async () => {
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    await writeKubeconfig("kubeconfig", server.address() as AddressInfo);
   });
-  afterEach(() => server.removeAllListeners("request"));
+  afterEach(() => {
+    mock.timers.reset();
+    server.removeAllListeners("request");
+  });
   after(() => server.close());
 
   it("also reads the log of the container before the last restart", async () => {
@@ -94,6 +100,20 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
   });
 
   const notRespondingError = "the Pod is not responding";
+
+  it("gives up on a port forward or a log if the kubelet never responds", async () => {
+    const silent = createTcpServer((socket) => socket.on("error", () => {}).resume());
+    await once(silent.listen(0, "127.0.0.1"), "listening");
+    await writeKubeconfig("silent", silent.address() as AddressInfo);
+    const client = await connectToPods({ cwd: folder.path() }, { kubeconfig: "silent" }, 100);
+    const containers = [{ name: "a", ports: [{ name: "https", containerPort: 8443 }] }];
+    const pod = { metadata: { name: "a", namespace: "b" }, spec: { containers } };
+    const calls = [client.get(pod, "https", "readyz"), client.connect(pod, 8400), client.readLog(pod)];
+    const messages = await Promise.all(calls.map((call) => call.catch((error: Error) => error.message)));
+    silent.close();
+    expect(messages).to.deep.equal([notRespondingError, notRespondingError, notRespondingError]);
+  });
+
   // The text is from containerd.
   const refused =
     'error forwarding port 8443 to pod 5f1c, uid : failed to execute portforward in network namespace "/var/run/netns/cni-1": failed to connect to localhost:8443 inside namespace "5f1c", IPv4: dial tcp4 127.0.0.1:8443: connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found';
@@ -119,11 +139,19 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
       const client = await connectToPods({ cwd: folder.path() }, options, 100);
       const containers = [{ name: "a", ports: [{ name, containerPort: 8443 }] }];
       const pod = { metadata: { name: "a", namespace: "b" }, spec: { containers } };
+      mock.timers.enable({ apis: ["setTimeout"] });
       const connected = once(sockets, "connection");
       const failed = client.get(pod, name, "readyz").catch((cause: Error) => cause.message);
       const [socket] = (await connected) as [WebSocket];
+      await once(socket, "message");
       const closed = once(socket, "close");
       for (const message of messages) socket.send(Buffer.from(message));
+      if (error === notRespondingError) {
+        // The pong shows that the client has received the messages.
+        socket.ping();
+        await once(socket, "pong");
+        mock.timers.tick(100);
+      }
       expect(await failed).to.equal(error);
       await closed;
     });

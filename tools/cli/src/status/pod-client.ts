@@ -9,6 +9,8 @@ import {
   ApiException,
   CoreV1Api,
   type KubeConfig,
+  Observable,
+  type ObservableMiddleware,
   PortForward,
   type V1Container,
   type V1ContainerStatus,
@@ -23,6 +25,8 @@ const MAX_LOG_LINES = 100_000;
 
 /** How far back the logs are read. */
 export const LOG_SECONDS = 3_600;
+
+const NOT_RESPONDING = "the Pod is not responding";
 
 type PortName = "https" | "metrics";
 
@@ -82,7 +86,7 @@ export function isStarted(pod: V1Pod): boolean {
 /**
  * Creates a client for the Pods of the selected cluster.
  *
- * @param timeoutMs - time limit for the response of a Pod, in milliseconds
+ * @param timeoutMs - time limit in milliseconds for opening a connection or a log, and again for the Pod's response
  */
 export async function connectToPods(
   terminal: Pick<Terminal, "cwd">,
@@ -102,9 +106,9 @@ export async function connectToPods(
       const advice = port === "metrics" ? ": set metrics: { port: 9090 } in the configuration" : "";
       throw new Error(`the Pod has no port ${port}${advice}`);
     }
-    const connection = await forwardPort(config, pod, portNumber);
+    const connection = await forwardPort(config, pod, portNumber, timeoutMs);
     // Use a timer, because the `timeout` option of requests and sockets has no effect on a forwarded stream.
-    const timer = setTimeout(() => connection.destroy(new Error("the Pod is not responding")), timeoutMs);
+    const timer = setTimeout(() => connection.destroy(new Error(NOT_RESPONDING)), timeoutMs);
     try {
       return await work(connection);
     } finally {
@@ -115,14 +119,14 @@ export async function connectToPods(
   return {
     list: async (namespace, labelSelector) =>
       (await withReadableError(api.listNamespacedPod({ namespace, labelSelector }))).items,
-    readLog: (pod) => readLog(api, pod),
+    readLog: (pod) => readLog(api, pod, timeoutMs),
     get: (pod, port, path) => withPort(pod, port, (connection) => sendGet(connection, port, path)),
     readChain: (pod, host) => withPort(pod, "https", (connection) => readChain(connection, host)),
-    connect: (pod, port) => forwardPort(config, pod, port),
+    connect: (pod, port) => forwardPort(config, pod, port, timeoutMs),
   };
 }
 
-async function forwardPort(config: KubeConfig, pod: V1Pod, port: number): Promise<Duplex> {
+async function forwardPort(config: KubeConfig, pod: V1Pod, port: number, timeoutMs: number): Promise<Duplex> {
   const { name, namespace } = getNameAndNamespace(pod);
   const [local, remote] = duplexPair();
   // The kubelet reports errors as plain text, on a separate channel.
@@ -133,8 +137,12 @@ async function forwardPort(config: KubeConfig, pod: V1Pod, port: number): Promis
       : new Error(message.trim());
     local.destroy(error);
   });
+  const { signal, clear } = startTimeout(timeoutMs);
+  // `PortForward` takes no signal, but passes the options that it gets from the configuration to its request.
+  const abortableConfig = Object.create(config) as KubeConfig;
+  abortableConfig.applyToHTTPSOptions = (options) => config.applyToHTTPSOptions(Object.assign(options, { signal }));
   try {
-    const forward: Promise<unknown> = new PortForward(config).portForward(
+    const forward: Promise<unknown> = new PortForward(abortableConfig).portForward(
       namespace,
       name,
       [port],
@@ -148,9 +156,19 @@ async function forwardPort(config: KubeConfig, pod: V1Pod, port: number): Promis
     (await webSocket).addEventListener("close", () => remote.end());
     if (local.errored) throw local.errored;
   } catch (error) {
+    signal.throwIfAborted();
     throw toForwardError(error as Error);
+  } finally {
+    clear();
   }
   return local;
+}
+
+/** Returns a signal that aborts after `timeoutMs`, unless `clear` is called first. */
+function startTimeout(timeoutMs: number) {
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(new Error(NOT_RESPONDING)), timeoutMs);
+  return { signal: controller.signal, clear: () => clearTimeout(timer) };
 }
 
 function toForwardError(cause: Error): Error {
@@ -168,11 +186,25 @@ function isRefused(message: string): boolean {
   return /refused/i.test(message);
 }
 
-async function readLog(api: CoreV1Api, pod: V1Pod): Promise<string> {
+async function readLog(api: CoreV1Api, pod: V1Pod, timeoutMs: number): Promise<string> {
   const container = findServerContainer(pod)?.name ?? "";
   const query = { ...getNameAndNamespace(pod), container, sinceSeconds: LOG_SECONDS, tailLines: MAX_LOG_LINES };
-  const read = (options: { previous: boolean }) =>
-    withReadableError(api.readNamespacedPodLog({ ...query, ...options }));
+  const read = (options: { previous: boolean }) => {
+    const { signal, clear } = startTimeout(timeoutMs);
+    const timeout: ObservableMiddleware = {
+      pre(context) {
+        context.setSignal(signal);
+        return new Observable(Promise.resolve(context));
+      },
+      // Limit only the wait for the headers, because a large log can take long to download.
+      post(context) {
+        clear();
+        return new Observable(Promise.resolve(context));
+      },
+    };
+    const pending = api.readNamespacedPodLog({ ...query, ...options }, { middleware: [timeout] });
+    return withReadableError(pending).finally(clear);
+  };
   const { state, lastState } = getContainerStatus(pod);
   // While a container is waiting to restart, its current log is the previous one, so don't read it twice.
   if (!lastState?.terminated?.containerID || state?.waiting) return read({ previous: false });
