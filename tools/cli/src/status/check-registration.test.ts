@@ -6,6 +6,10 @@ describe("toRegistrationRows(live, logged)", () => {
   const failed = { time: "2026-01-01T00:00:00Z", state: "failed", msg: "any text", reason: "logged" } as const;
   const unreachable = { ...failed, code: "unreachable" } as const;
 
+  it("names gatewright register for missing webhooks, because the registration may be manual", () => {
+    expect(toRegistrationRows({ state: "missing" }, [])[0]?.details).to.include("run gatewright register");
+  });
+
   for (const [state, showsUnreachable] of [
     ["missing", true],
     ["unregistered", true],

@@ -67,7 +67,7 @@ function describeRegistration(live: LiveRegistration, logged: readonly Registrat
       const withReason = logged.filter(({ reason }) => reason !== undefined);
       const [latest] = withReason.toSorted((a, b) => b.time.localeCompare(a.time));
       if (latest !== undefined) return formatState(latest);
-      return "the webhooks are not registered yet: the server registers them when all replicas are ready";
+      return "the webhooks are not registered yet: the server registers them when all replicas are ready. With registration: false, run gatewright register";
     }
     case "unregistered":
       return "gatewright unregister was run: to register the webhooks, run gatewright register";
