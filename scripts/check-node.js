@@ -5,15 +5,19 @@ import { existsSync } from "node:fs";
 if (!existsSync(new URL("../node_modules/node/bin/node", import.meta.url))) {
   const [major, minor] = process.versions.node.split(".").map(Number);
   const isSupported = major > 22 || (major === 22 && minor >= 19);
-  // The first releases of Node.js 23 can't run TypeScript.
+  // The first releases of Node.js 23 can't run TypeScript, and neither can some distributions' builds.
   if (isSupported && process.features.typescript) {
     console.log(
       `Using this machine's Node.js ${process.versions.node}, because the optional pinned one wasn't installed`,
     );
   } else {
+    const problem = isSupported ? "can't run TypeScript" : "is too old";
+    const advice = isSupported
+      ? "Install an official build of the latest LTS release, and don't turn off type stripping in NODE_OPTIONS."
+      : "Install Node.js 22.19 or later, preferably the latest LTS release.";
     console.error(
-      `The pinned Node.js wasn't installed, and this machine's Node.js ${process.versions.node} is too old.\n` +
-        "Install Node.js 22.19 or later, preferably the latest LTS release. After a network error, just try again.",
+      `The pinned Node.js wasn't installed, and this machine's Node.js ${process.versions.node} ${problem}.\n` +
+        `${advice} After a network error, just try again.`,
     );
     process.exitCode = 1;
   }
