@@ -66,8 +66,8 @@ export function assertReviewable({ group, resource }: Pick<Resource, "group" | "
   if (exclusion === undefined) return;
   throw new Error(
     `webhooks don't receive ${resource} by default, because an outage of the webhook could stop the cluster: ` +
-      `choose another resource. To review ${resource} later, set disableDefaultExclusions: ["${exclusion}"] in ` +
-      "the webhook, and in the webhook option of the plugin's test",
+      `choose another resource. To review ${resource} later, give them a webhook of their own with ` +
+      `disableDefaultExclusions: ["${exclusion}"], and also set that in the webhook option of the plugin's test`,
   );
 }
 
