@@ -19,11 +19,20 @@ describe("withMembers(config, deadline, use), with TLS to an IP address", () => 
   });
   after(() => rm(dir, { recursive: true }));
 
-  /** Calls a server at 127.0.0.1 with a certificate for `name`. Returns the SNI of the calls that reached it. */
-  async function call(name: string, tls: { serverName?: string } = {}, issuer = ca) {
+  /**
+   * Calls a server at 127.0.0.1 with a certificate for `name`. Returns the SNI of the calls that reached it, and of all
+   * handshakes. If `tls` is null, the option is omitted.
+   */
+  async function call(name: string, tls: { serverName?: string } | null = {}, issuer = ca) {
     const { pem: cert, key } = build({ extensions: [altNames(name)] }, issuer);
     const received: unknown[] = [];
-    const server = createSecureServer({ cert, key: key.export({ type: "pkcs8", format: "pem" }) }, (req, res) => {
+    const handshakes: string[] = [];
+    const SNICallback = (servername: string, done: (error: null) => void) => {
+      handshakes.push(servername);
+      done(null);
+    };
+    const options = { cert, key: key.export({ type: "pkcs8", format: "pem" }), SNICallback };
+    const server = createSecureServer(options, (req, res) => {
       received.push((req.socket as { servername?: unknown }).servername);
       res.writeHead(404).end();
     });
@@ -31,9 +40,10 @@ describe("withMembers(config, deadline, use), with TLS to an IP address", () => 
     const members = { "etcd-0": `https://127.0.0.1:${(server.address() as AddressInfo).port}` };
     const config = { name: "main", namespace: "etcd", members, leader: "deny" } as const;
     const caFile = join(dir, "ca.crt");
-    const [member] = await withMembers({ ...config, tls: { caFile, ...tls } }, Date.now() + 60_000, async (all) => all);
+    const tlsConfig = tls && { tls: { caFile, ...tls } };
+    const [member] = await withMembers({ ...config, ...tlsConfig }, Date.now() + 60_000, async (all) => all);
     await new Promise((resolve) => server.close(resolve));
-    return { received, problem: member && "problem" in member ? member.problem : "" };
+    return { received, handshakes, problem: member && "problem" in member ? member.problem : "" };
   }
 
   // Node 24 only warns about an IP address in the SNI, so these tests check what the server receives.
@@ -43,6 +53,12 @@ describe("withMembers(config, deadline, use), with TLS to an IP address", () => 
 
   it("accepts a certificate for the address in serverName, without sending the address as SNI", async () => {
     expect((await call("10.0.0.7", { serverName: "10.0.0.7" })).received).to.deep.equal(["etcd.invalid"]);
+  });
+
+  it("verifies an https: URL without the tls option, and doesn't send the address as SNI", async () => {
+    const { received, handshakes } = await call("127.0.0.1", null);
+    expect(handshakes).to.include("etcd.invalid");
+    expect(received).to.deep.equal([]);
   });
 
   it("sends and verifies a DNS name in serverName", async () => {

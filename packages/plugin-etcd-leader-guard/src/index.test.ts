@@ -227,6 +227,13 @@ describe("etcd-leader-guard with a wrong configuration", () => {
     }
   });
 
+  it("warns even if another Pod is terminating", async () => {
+    const { pipeline, connection } = await start([unlisted, createPod("kamaji-etcd-1")]);
+    await connection.delete("v1/pods", "kamaji-etcd-1", { namespace: "etcd" });
+    expect((await admit(pipeline, evicts(createPod("kamaji-etcd-1")))).warnings).to.deep.equal([]);
+    expect((await admit(pipeline, evicts(unlisted))).warnings.join()).to.include('"main" is not guarded');
+  });
+
   const brokenLists = {
     fails: () => Promise.reject(new Error("forbidden")),
     hangs: () => new Promise<never>(() => {}),

@@ -48,6 +48,10 @@ PluginTester.run("namespace-quota", plugin, {
       request: creates(configMap("old")),
     },
     {
+      name: "a ConfigMap that has the name of the managed quota",
+      request: creates(configMap("old", "gatewright-quota")),
+    },
+    {
       name: "the creation of kube-root-ca.crt in a new namespace",
       cluster: () => createFakeCluster({ objects: [newNamespace] }),
       request: creates(configMap("new", "kube-root-ca.crt")),

@@ -304,6 +304,31 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     expect(await readBindings()).to.deep.equal(ofAlice);
   });
 
+  it("keeps the RoleBindings of a terminating namespace until only their own finalizer remains", async () => {
+    await createOwned("team-a", ["alice"]);
+    await reconcile();
+    const ours = "tenancy.gatewright.dev/access";
+    // The fake cluster deletes a namespace's contents at once, before the plugin could add its finalizer.
+    const binding = (await cluster.get(ROLE_BINDINGS, "gatewright-owners", {
+      namespace: "team-a",
+    })) as KubernetesObject;
+    const metadata = { ...binding.metadata, finalizers: [ours] };
+    await cluster.update(ROLE_BINDINGS, { ...binding, metadata }, { fieldManager });
+    await cluster.delete(NAMESPACES, "team-a");
+    for (const [message, expected] of [
+      ["example.com/held in 1 resource instances", ofAlice],
+      [`${ours} in 2 resource instances`, ofAlice],
+      [`${ours} in 1 resource instances, zone.example.com/held in 1 resource instances`, ofAlice],
+      [`${ours} in 1 resource instances`, {}],
+    ] as const) {
+      const status = { conditions: [{ type: "NamespaceFinalizersRemaining", status: "True", message }] };
+      const reported = { ...(await get("team-a")), status };
+      await cluster.update(`${NAMESPACES}/status`, reported, { fieldManager });
+      await reconcile();
+      expect(await readBindings(), message).to.deep.equal(expected);
+    }
+  });
+
   it("grants nobody access to a reserved namespace", async () => {
     await createOwned("kube-public", ["eve"]);
     await reconcile();

@@ -203,10 +203,11 @@ describe("a server with conversions", () => {
   it("counts reviews and objects, without labels that a client chooses", async () => {
     const { convert, server } = await start();
     await convert("v2", [v1, v1]);
+    await convert("v2", [v1]);
     await convert("chosen", [v1]);
     await convert("chosen", []);
     const text = await (await fetch(`http://127.0.0.1:${server.metricsPort}/metrics`)).text();
-    expect(text).to.contain(`gatewright_converted_objects_total{crd="${CRD_NAME}",version="v2"} 2`);
+    expect(text).to.contain(`gatewright_converted_objects_total{crd="${CRD_NAME}",version="v2"} 3`);
     expect(text).to.contain(`gatewright_conversion_duration_seconds_count{crd="${CRD_NAME}",result="failure"} 1`);
     expect(text).not.to.contain("chosen");
   });

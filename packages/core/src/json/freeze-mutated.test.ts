@@ -36,6 +36,12 @@ describe("freezeMutated", () => {
     expect(base.metadata.labels).not.to.be.frozen;
   });
 
+  it("reports a value that an earlier call has added, unless it's empty", () => {
+    const addTwice = (value: object) => [1, 2].map(() => freezeMutated<object>({ value }, {}).sharedPath);
+    for (const value of [{ a: 1 }, [1]]) expect(addTwice(value)).to.deep.equal([undefined, "/value"]);
+    for (const value of [{}, []]) expect(addTwice(value)).to.deep.equal([undefined, undefined]);
+  });
+
   it("shares unchanged parts with the original", () => {
     const base = pod();
     expect(mutateAndFreeze(base, () => {})).to.equal(base);
