@@ -237,6 +237,8 @@ describe("the commands in Markdown files", () => {
         .replace(/npm run dev$/, "$& -- --port 0");
       // With a new tag, `kubectl diff` always finds a change.
       env["IMAGE"] = `registry.example.com/a:${Date.now()}`;
+      // Users uninstall in a new terminal.
+      if (command.includes("kubectl delete")) delete env["IMAGE"];
       const createsProject = command.startsWith("create-gatewright");
       // A new project can be a sibling of the working directory.
       const folder = createsProject ? join(fs.mkdtempSync(join(root, "new-")), "clone") : project;

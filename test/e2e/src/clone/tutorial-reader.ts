@@ -20,7 +20,7 @@ const FILE_NAME_COMMENT = /^(?:#|\/\/) (\S+?)(, continued)?\n/;
 const VARIABLE_ASSIGNMENT = /^[A-Z]+=\S+\n/gm;
 
 /** Replaces `$(date +%s)` with the current time, so that an image has the same tag in each shell that sets it. */
-export function pinTimestamp(commands: string): string {
+function pinTimestamp(commands: string): string {
   return commands.replaceAll("$(date +%s)", String(Math.floor(Date.now() / 1_000)));
 }
 

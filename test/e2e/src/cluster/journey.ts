@@ -16,7 +16,7 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse, stringify } from "yaml";
-import { createReader, pinTimestamp } from "../clone/tutorial-reader.ts";
+import { createReader } from "../clone/tutorial-reader.ts";
 import { buildImage, type ClusterCommands, openCluster, sh } from "./cluster.ts";
 import { CLIENTS, createPods, type WriteProblem, type WriteStats } from "./writes.ts";
 
@@ -725,15 +725,12 @@ describe("Gatewright in a cluster", function () {
     const logs = "kubectl logs --namespace custom-webhook-system --selector app.kubernetes.io/instance=custom-webhook";
     expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
 
-    const pinnedUpgrade = pinTimestamp(`${upgrade}`);
-    await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${pinnedUpgrade}`, project);
+    await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
     await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
       what: "the sidecar of the new version",
     });
 
-    // The removal needs `$IMAGE`, which the first line of the upgrade sets.
-    const [setImage] = pinnedUpgrade.split("\n");
-    await sh(`${setImage}\n${removal}`, project);
+    await sh(`${removal}`, project);
     expect(await findObjects("custom-webhook")).to.equal("");
   });
 
