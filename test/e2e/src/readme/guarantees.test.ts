@@ -62,7 +62,7 @@ describe("as README.md guarantees, a server", () => {
     expect(stderr).to.include(`"${webhookName}" denied the request: not this one`);
   });
 
-  it("patches only what the plugin changed, so that large integers keep their precision", async () => {
+  it("keeps the exact values of fields that no plugin changes, even of large integers", async () => {
     await bed.serve([addsLabel()]);
     const template = { spec: { ...pod("").spec, restartPolicy: "Never" } };
     const spec = { activeDeadlineSeconds: 0, template };
