@@ -172,7 +172,10 @@ PluginTester.run("namespace-quota", plugin, {
     { config: { rules: [{ match: { names: ["kube-system"] } }] }, message: /get no quota/ },
     { config: { rules: [{ match: { names: ["team-"] } }] }, message: /not a valid namespace name/ },
     { config: { rules: [{ match: { labelSelector: "a=b,a=c" } }] }, message: /contradict/ },
-    { config: { rules: [{ quota: { "count/deployment.apps": 1 } }] }, message: /cannot count/ },
+    ...["count/deployment.apps", "count/events.events.k8s.io", "requests.kubernetes.io/batch-cpu"].map((limit) => ({
+      config: { rules: [{ quota: { [limit]: 1 } }] },
+      message: /cannot count/,
+    })),
     {
       config: { rules: [{ limitRange: { limits: [{ type: "container" }] } }] },
       message: /must be Container/,
@@ -239,6 +242,42 @@ PluginTester.run("namespace-quota", plugin, {
       message: /"a b" is not a label selector/,
     },
   ],
+});
+
+const newClaim = object("ResourceClaim", "a", "new", { apiVersion: "resource.k8s.io/v1", spec: {} });
+const newVolumeClaim = object("PersistentVolumeClaim", "a", "new", { spec: {} });
+
+PluginTester.run("namespace-quota: claims in a new namespace", plugin, {
+  acceptedFindings: { "no pair": "a claim waits whatever it contains" },
+  config: { rules: [{ quota: { "requests.example.com/gpu": 1 } }] },
+  cluster: () => createFakeCluster({ objects: [newNamespace] }),
+  allows: [
+    {
+      name: "a ResourceClaim if only another namespace has a limit for devices",
+      config: {
+        rules: [
+          { match: { names: ["other"] }, quota: { "requests.example.com/gpu": 1 } },
+          { quota: { pods: 1, "requests.hugepages-2Mi": "4Mi" } },
+        ],
+      },
+      request: creates(newClaim),
+    },
+  ],
+  denies: [
+    ...["alice", "system:kube-scheduler", "system:serviceaccount:kube-system:resource-claim-controller"].map(
+      (user) => ({ name: `a ResourceClaim by ${user}`, request: creates(newClaim, { user }) }),
+    ),
+    ...["persistentvolumeclaims", "requests.storage"].map((limit) => ({
+      name: `a claim that counts toward ${limit} of a StorageClass named requests`,
+      config: { rules: [{ quota: { [`requests.storageclass.storage.k8s.io/${limit}`]: 0 } }] },
+      request: creates(newVolumeClaim),
+    })),
+    {
+      name: "a ResourceClaim that counts toward a DeviceClass named requests",
+      config: { rules: [{ quota: { "requests.deviceclass.resource.k8s.io/devices": 0 } }] },
+      request: creates(newClaim),
+    },
+  ].map((test) => ({ ...test, message: /is not active yet/, code: 429 })),
 });
 
 for (const [status, reason] of [

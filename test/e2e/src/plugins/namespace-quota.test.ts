@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { before, describe, it } from "mocha";
+import { after, before, describe, it } from "mocha";
 import { isCounted, MANAGED_NAME, type QuotaServer, useQuotaBed } from "./quota-fixture.ts";
 
 const getPath = (namespace: string, resource: string) => `/api/v1/namespaces/${namespace}/${resource}`;
@@ -60,6 +60,84 @@ describe("namespace-quota in a new namespace", () => {
     };
     await Promise.all([client(), client(), client()]);
     expect(created).to.equal(3);
+  });
+});
+
+describe("namespace-quota with limits for devices", () => {
+  const bed = useQuotaBed();
+  const api = "/apis/resource.k8s.io/v1";
+  const deviceClassName = "gpu.example.com";
+  const limits = ["requests.example.com/gpu", `requests.deviceclass.resource.kubernetes.io/${deviceClassName}`];
+  before("create a DeviceClass, and start the server", async () => {
+    const body = { metadata: { name: deviceClassName }, spec: { extendedResourceName: "example.com/gpu" } };
+    const { status, text } = await bed.call(`${api}/deviceclasses`, { body });
+    expect(status, text).to.equal(201);
+    await bed.serve({
+      rules: limits.map((limit, index) => ({ match: { labelSelector: `limit=${index}` }, quota: { [limit]: 1 } })),
+    });
+  });
+  after("delete the DeviceClass", () => bed.call(`${api}/deviceclasses/${deviceClassName}`, { method: "DELETE" }));
+
+  for (const [index, limit] of limits.entries()) {
+    it(`counts the first ResourceClaim of a new namespace toward ${limit}`, async () => {
+      const path = `${api}/namespaces/${await bed.createNamespace({ limit: String(index) })}/resourceclaims`;
+      const create = (count: number) => {
+        const requests = [{ name: "a", exactly: { deviceClassName, count } }];
+        return bed.call(path, { body: { metadata: { generateName: "a-" }, spec: { devices: { requests } } } });
+      };
+      const text = await waitUntil(
+        async () => {
+          const response = await create(8);
+          return response.status !== 429 && response.text;
+        },
+        { what: "the quota" },
+      );
+      expect(text).to.include(`exceeded quota: gatewright-quota, requested: ${limit}=8`);
+      expect((await create(1)).status).to.equal(201);
+    });
+  }
+});
+
+describe("namespace-quota in a terminating namespace, whose quota is gone", () => {
+  const bed = useQuotaBed();
+  const annotation = "volume.beta.kubernetes.io/storage-class";
+  let path = "";
+  const patch = (name: string, body: object) => bed.call(`${path}/${name}`, { method: "PATCH", body });
+  before("create claims with finalizers, and delete their namespace", async () => {
+    await bed.serve({ rules: [{ quota: { "gold.storageclass.storage.k8s.io/persistentvolumeclaims": 0 } }] });
+    const namespace = await bed.createNamespace();
+    path = getPath(namespace, "persistentvolumeclaims");
+    const finalizers = ["example.com/stay"];
+    const spec = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
+    for (const body of [
+      { metadata: { name: "classless", finalizers }, spec },
+      {
+        metadata: { name: "overridden", finalizers, annotations: { [annotation]: "" } },
+        spec: { ...spec, storageClassName: "gold" },
+      },
+    ]) {
+      await waitUntil(async () => (await bed.call(path, { body })).status === 201, { what: body.metadata.name });
+    }
+    await bed.call(`/api/v1/namespaces/${namespace}`, { method: "DELETE" });
+    const quota = getPath(namespace, `resourcequotas/${MANAGED_NAME}`);
+    await waitUntil(async () => (await bed.call(quota)).status === 404, { what: "the deletion of the quota" });
+  });
+
+  it("denies a StorageClass for a claim that had none", async () => {
+    const { status, text } = await patch("classless", { spec: { storageClassName: "gold" } });
+    expect(status, text).to.equal(429);
+  });
+
+  it("denies the removal of an empty annotation that overrides a claim's StorageClass", async () => {
+    const { status, text } = await patch("overridden", { metadata: { annotations: { [annotation]: null } } });
+    expect(status, text).to.equal(429);
+  });
+
+  it("allows the removal of finalizers", async () => {
+    for (const name of ["classless", "overridden"]) {
+      const { status, text } = await patch(name, { metadata: { finalizers: null } });
+      expect(status, text).to.equal(200);
+    }
   });
 });
 
