@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { findQuantityIssues, parseQuantity } from "./quantity.ts";
+import { findQuantityIssues, parseQuantity, toQuantity } from "./quantity.ts";
 
 describe("parseQuantity(quantity)", () => {
   it("returns a number for a Kubernetes quantity, and undefined for other values", () => {
@@ -17,6 +17,19 @@ describe("parseQuantity(quantity)", () => {
 
   it("accepts a sign, which the API server does not remove", () => {
     expect(["+21Gi", "+5", "-500m"].map(parseQuantity)).to.deep.equal([21 * 2 ** 30, 5, -0.5]);
+  });
+
+  it("ignores the padding that Kubernetes ignores", () => {
+    for (const padded of [" 64Gi", "64Gi  ", "\u00a064Gi", "\u008564Gi\u0085", "\u300064Gi\u2003"]) {
+      expect(parseQuantity(padded), JSON.stringify(padded)).to.equal(64 * 2 ** 30);
+    }
+    expect([" ", "64\u0085Gi"].map(parseQuantity)).to.deep.equal([undefined, undefined]);
+  });
+});
+
+describe("toQuantity(value)", () => {
+  it("removes padding, as the API server does", () => {
+    expect([" 64Gi", "0.5 "].map((value) => toQuantity(value))).to.deep.equal(["64Gi", "500m"]);
   });
 });
 
@@ -40,6 +53,9 @@ describe("findQuantityIssues(quantities, path)", () => {
       ["hugepages-2Mi", "4m", '"4m" is only 0.004 bytes: use 4Mi'],
       ["cpu", "500Mi", '"500Mi" is not a number of CPUs: use a quantity such as 500m or 2'],
       ["cpu", "-1", '"-1" is negative'],
+      ["memory", "1Gi\n", '"1Gi\n" is not a quantity: use 1Gi'],
+      ["cpu", " 1", '" 1" is not a number of CPUs: use a quantity such as 500m or 2'],
+      ["pods", "1 ", '"1 " is not a whole number'],
       ["pods", "500m", '"500m" is not a whole number'],
     ] as const) {
       expect(check({ b: { [resource]: quantity } })).to.deep.equal([{ path: ["a", "b", resource], message }]);
