@@ -8,7 +8,7 @@ import * as jq from "jq-wasm";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { namespace as serverNamespace } from "./gatewright-command.ts";
-import { NAMESPACES, OWNERS, RBAC, useInstalledTenancy } from "./installed-tenancy.ts";
+import { NAMESPACES, OWNERS, RBAC, RBAC_GROUP, useInstalledTenancy } from "./installed-tenancy.ts";
 
 /** Returns the documents of the first YAML block in manual-setup.md that contains a text. */
 async function readBlock(text: string) {
@@ -68,17 +68,41 @@ describe("the namespace-tenancy docs", () => {
     expect(patched.text).to.include("this key is protected");
   });
 
+  const kubectl = async (command: string) => {
+    const { exitCode, stdout, stderr } = await tenancy.plane.kubectl(command.split(" "));
+    expect(exitCode, stderr).to.equal(0);
+    return stdout;
+  };
+  /** Returns the names of a namespace's Roles that the command in "Before you uninstall" lists. */
+  const listRoles = async (namespace: string) => {
+    const page = await readFile("docs/deploying.md", "utf8");
+    const [, listing = "", filter = ""] =
+      /kubectl (get roles .*) \| jq -r '([^']*)'/.exec(page) ?? expect.fail("no list");
+    const lines = (await jq.raw(await kubectl(listing), filter, ["-r"])).split("\n");
+    return lines.filter((line) => line.startsWith(`${namespace}\t`)).map((line) => line.split("\t")[1]);
+  };
+
+  it("find the Roles with which a tenant can grant herself any permission", async () => {
+    await tenancy.createNamespace("alice", { name: "team-escalate" });
+    for (const [name, group, resource, verb] of [
+      ["any-group", "*", "roles", "escalate"],
+      ["any-verb", RBAC_GROUP, "clusterroles", "*"],
+      ["bind", RBAC_GROUP, "clusterroles", "bind"],
+      ["escalate", RBAC_GROUP, "*", "escalate"],
+      ["other-group", "apps", "*", "*"],
+      ["other-verb", RBAC_GROUP, "roles", "create"],
+    ]) {
+      const body = { metadata: { name }, rules: [{ apiGroups: [group], resources: [resource], verbs: [verb] }] };
+      const { status, text } = await tenancy.plane.request(`${RBAC}/namespaces/team-escalate/roles`, { body });
+      expect(status, text).to.equal(201);
+    }
+    expect(await listRoles("team-escalate")).to.deep.equal(["any-group", "any-verb", "bind", "escalate"]);
+  });
+
   it("limit owners after an emergency unregister, and find the Roles with which they keep their permissions", async () => {
     const { plane } = tenancy;
     const page = await readFile("docs/deploying.md", "utf8");
     const [, deletion = ""] = /### After you unregister.*?^kubectl (.*?)$/ms.exec(page) ?? expect.fail("no deletion");
-    const [, listing = "", filter = ""] =
-      /kubectl (get roles .*) \| jq -r '([^']*)'/.exec(page) ?? expect.fail("no list");
-    const kubectl = async (command: string) => {
-      const { exitCode, stdout, stderr } = await plane.kubectl(command.split(" "));
-      expect(exitCode, stderr).to.equal(0);
-      return stdout;
-    };
     // Only this test uses nora. Other files give their users cluster-wide permissions in the shared control plane.
     const labels = { "pod-security.kubernetes.io/enforce": "privileged" };
     const label = async (name: string) =>
@@ -98,11 +122,7 @@ describe("the namespace-tenancy docs", () => {
       await kubectl(deletion);
       await waitUntil(async () => (await label("team-plain")) === 403);
       expect(await label("team-copy")).to.equal(200);
-      const listed = (await jq.raw(await kubectl(listing), filter, ["-r"])).split("\n");
-      expect(listed.filter((line) => line.startsWith("team-copy\t"))).to.deep.equal([
-        "team-copy\tpatch",
-        "team-copy\tupdate",
-      ]);
+      expect(await listRoles("team-copy")).to.deep.equal(["patch", "update"]);
       await kubectl("delete roles patch update --namespace team-copy");
       await waitUntil(async () => (await label("team-copy")) === 403);
     } finally {
