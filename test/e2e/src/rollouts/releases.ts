@@ -67,6 +67,7 @@ const maxReplicasV2 = definePlugin({
 })();
 
 const strict = runAsNonRoot({ strict: true });
+const exception = { namespace: "default", reason: "a test", until: "2999-01-01" };
 const lenient = { plugins: [noHostNetwork] };
 const enforcing = { plugins: [noHostNetwork, strict] };
 const withPaths = (prefix: string) => ({
@@ -86,6 +87,10 @@ const releases = {
   "with a strict webhook": { a: lenient, b: { plugins: [strict] } },
   warning: { a: { plugins: [noHostNetwork, { plugin: strict, enforcement: "warn" }] } },
   enforcing: { a: enforcing },
+  "with an exception": { a: { plugins: [noHostNetwork, { plugin: strict, exceptions: [exception] }] } },
+  "with a skipped namespace": {
+    a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, skippedNamespaces: ["default"] })] },
+  },
   "another uid": { a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })] } },
   "custom paths": { a: withPaths("custom") },
   "other custom paths": { a: withPaths("other") },

@@ -31,6 +31,10 @@ const examples: Record<string, readonly Change[]> = {
   "Add or remove a plugin that requires its own mutation": [{ from: "lenient", to: "enforcing" }],
   "Add or remove a webhook with such a plugin": [{ from: "lenient", to: "with a strict webhook" }],
   "Switch such a plugin between `warn` and `enforce`": [{ from: "enforcing", to: "warning" }],
+  "Add or remove an exception or a skipped namespace for such a plugin": [
+    { from: "enforcing", to: "with an exception" },
+    { from: "enforcing", to: "with a skipped namespace" },
+  ],
   "Rename a webhook": [{ from: "enforcing", to: "renamed", advised: ["both names", "renamed"] }],
   "Move a plugin to another webhook": [
     { from: "plugin in a", to: "plugin in b", advised: ["plugin in both", "plugin in b"] },
