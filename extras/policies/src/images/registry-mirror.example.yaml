@@ -1,9 +1,9 @@
 config:
   mirrors: { docker.io: mirror.example.com/docker }
 note: |
-  If you also use [allowed-registries](allowed-registries.md), add the mirror to its list, because it checks the
-  rewritten image name. To make the mirror mandatory, allow nothing else. Otherwise, users can avoid the rewrite by
-  referring to a registry by another name, such as its IP address.
+  If you also use [allowed-registries](allowed-registries.md), add the mirror to its list in an earlier rollout, because it
+  checks the rewritten image name. To make the mirror mandatory, remove the other registries in a later rollout.
+  Otherwise, users can avoid the rewrite by referring to a registry by another name, such as its IP address.
 
   A debug container can be sent to the mirror from a Pod that never got the mirror's [pull secret](image-pull-secrets.md).
 allowed:

@@ -6,15 +6,17 @@ import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import type { Server } from "@gatewright/core";
 
+type Replica = Pick<Server, "url">;
+
 /** Selects the replica for one webhook call. The call waits until the result resolves. */
-export type Router = (path: string) => Server | Promise<Server>;
+export type Router = (path: string) => Replica | Promise<Replica>;
 
 /** Stands in for the Service, which can send each webhook call to any replica. Here, the test decides. */
 export interface Service {
   readonly url: string;
   /** The routers by the name of the reviewed object. */
   readonly routers: Map<string, Router>;
-  isReady(replica: Server): Promise<boolean>;
+  isReady(replica: Replica): Promise<boolean>;
   close(): void;
 }
 
@@ -25,7 +27,7 @@ export async function startService(
 ): Promise<Service> {
   const routers = new Map<string, Router>();
   const agent = new Agent({ ca: tls.ca, keepAlive: true });
-  const call = async (replica: Server, path: string, body?: string) => {
+  const call = async (replica: Replica, path: string, body?: string) => {
     const options = body === undefined ? {} : { method: "POST", headers: { "Content-Type": "application/json" } };
     const outgoing = request(replica.url + path, { agent, ...options }).end(body);
     const [response] = await once(outgoing, "response");

@@ -1,0 +1,269 @@
+// Follows the documented procedures in which the order of the steps decides whether a rule stays enforced.
+import { fork } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
+import { createServer as createHttpsServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { join, resolve } from "node:path";
+import { createServer, definePlugin, type Plugin, type WebhookOptions } from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
+import allowedRegistries from "@gatewright/policies/allowed-registries";
+import registryMirror from "@gatewright/policies/registry-mirror";
+import { type ControlPlane, registerServer, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, afterEach, before, beforeEach, describe, it } from "mocha";
+import { createAuthority } from "../../../../packages/core/test/test-authority.ts";
+import { findSnippets } from "../../../../scripts/snippets.ts";
+import { onPodCreate } from "../pods.ts";
+import { Deployment } from "./deployment.ts";
+
+const NAMESPACES = "/api/v1/namespaces";
+const SERVER_NAMESPACE = "gatewright-system";
+const NO_PROBLEMS = { failed: [], stored: [] };
+
+describe("a documented procedure, with two replicas and continuous writes", () => {
+  let plane: ControlPlane;
+  let folder: string;
+  let deployment: Deployment;
+  const cleanups: (() => unknown)[] = [];
+
+  before(async () => {
+    plane = await startControlPlane({ controllerManager: false, users: { alice: [], bob: [], server: [] } });
+    folder = join(plane.dir, "procedures");
+    await mkdir(folder);
+    await symlink(resolve("test/e2e/node_modules"), join(folder, "node_modules"));
+    await kubectl(`create namespace ${SERVER_NAMESPACE}`);
+  });
+  after(() => plane?.stop());
+  beforeEach(async () => {
+    deployment = new Deployment(plane);
+    await deployment.start();
+  });
+  afterEach(async () => {
+    await deployment.close();
+    for (const close of cleanups.splice(0)) await close();
+  });
+
+  async function kubectl(command: string): Promise<void> {
+    const { exitCode, stderr } = await plane.kubectl(command.split(" "));
+    expect(exitCode, stderr).to.equal(0);
+  }
+
+  /** Saves the first plugin of a page, and returns the file's path. */
+  async function savePlugin(page: string, edit = (code: string) => code): Promise<string> {
+    const snippet = findSnippets(page, await readFile(page, "utf8")).find(({ code }) => code.includes("definePlugin"));
+    const file = join(folder, `${randomUUID()}.mts`);
+    await writeFile(file, edit(snippet?.code ?? ""));
+    return file;
+  }
+
+  async function loadPlugin(...args: Parameters<typeof savePlugin>) {
+    const { default: plugin } = (await import(await savePlugin(...args))) as { default: () => Plugin };
+    return plugin();
+  }
+
+  function release(plugins: WebhookOptions["plugins"], kubeconfig = plane.kubeconfig) {
+    return {
+      webhooks: { "a.example.com": { plugins, timeoutSeconds: 30 } },
+      cluster: async () => ({ ...(await connectCluster({ kubeconfig })), namespace: SERVER_NAMESPACE }),
+      leaderElection: { namespace: SERVER_NAMESPACE },
+    };
+  }
+
+  function createPod(container: object = {}, labels = {}) {
+    const spec = { containers: [{ name: "web", image: "nginx:1", ...container }] };
+    return plane.request(`${NAMESPACES}/default/pods`, { body: { metadata: { name: randomUUID(), labels }, spec } });
+  }
+
+  const writes = { valid: () => createPod(), forbidden: () => createPod({ image: "other.example.com/web:1" }) };
+  const allow = (...registries: string[]) => allowedRegistries({ registries });
+
+  it("switches over from another webhook server, such as Pepr", async () => {
+    const plugin = await loadPlugin("docs/migrating-from-pepr.md");
+    const tls = { development: { folder } };
+    const other = await createServer({ ...deployment.options, ...release([plugin]), tls });
+    cleanups.push(() => other.close());
+    const { unregister } = await registerServer(plane, other, { name: "other" });
+    const forbidden = () => createPod({ securityContext: { privileged: true } });
+    const problems = await deployment.findProblems({ ...writes, forbidden }, async () => {
+      await deployment.rollOut(release([{ plugin, enforcement: "warn" }]));
+      await deployment.rollOut(release([plugin]));
+      await unregister();
+    });
+    expect(problems).to.deep.equal(NO_PROBLEMS);
+  });
+
+  it("changes the private CA of a service that a plugin calls", async () => {
+    const [oldCa, newCa] = [await createAuthority(), await createAuthority()];
+    const scanner = createHttpsServer(await oldCa.issue(), ({ url = "" }, response) => {
+      // Without this header, open connections would hide the new certificate.
+      response.setHeader("Connection", "close").end(JSON.stringify({ critical: url.endsWith("old") ? 1 : 0 }));
+    });
+    cleanups.push(() => scanner.close());
+    await once(scanner.listen(0, "127.0.0.1"), "listening");
+    const config = {
+      url: `https://127.0.0.1:${(scanner.address() as AddressInfo).port}`,
+      tokenFile: join(folder, "token"),
+    };
+    await writeFile(config.tokenFile, "secret");
+    // A busy machine must not make the plugin fail open.
+    const file = await savePlugin("docs/calling-a-service.md", (code) => code.replace("3_000", "9_000"));
+    const restartWith = async (...certificates: string[]) => {
+      const env = { ...process.env, NODE_EXTRA_CA_CERTS: join(folder, "scanner-ca.crt") };
+      await writeFile(env.NODE_EXTRA_CA_CERTS, certificates.join("\n"));
+      await deployment.rollOut(async () => {
+        const argument = JSON.stringify({ options: deployment.options, file, config });
+        const child = fork(join(import.meta.dirname, "replica-process.ts"), [argument], { env });
+        const [replica] = await once(child, "message");
+        const close = async () => {
+          child.disconnect();
+          await once(child, "exit");
+        };
+        return { ...replica, close };
+      });
+    };
+    await restartWith(oldCa.cert);
+    // The plugin caches its results, so each Pod needs another image.
+    const withNewImage = (suffix: string) => () => createPod({ image: `nginx:${randomUUID()}-${suffix}` });
+    const scanned = { valid: withNewImage("new"), forbidden: withNewImage("old") };
+    const problems = await deployment.findProblems(scanned, async () => {
+      await restartWith(oldCa.cert, newCa.cert);
+      scanner.setSecureContext(await newCa.issue());
+    });
+    expect(problems).to.deep.equal(NO_PROBLEMS);
+  });
+
+  it("moves a sidecar's image to a ConfigMap", async () => {
+    const fixed = await loadPlugin("docs/guides/inject-a-sidecar.md");
+    const configurable = await loadPlugin("docs/guides/settings-from-a-configmap.md");
+    const registries = allow("docker.io", "registry.example.com");
+    await deployment.rollOut(release([fixed, registries]));
+    const valid = () => createPod({}, { "example.com/ship-logs": "true" });
+    const problems = await deployment.findProblems({ ...writes, valid }, async () => {
+      await kubectl(`create configmap sidecar-settings -n ${SERVER_NAMESPACE} --from-literal=image=log-shipper:2`);
+      await deployment.rollOut(release([configurable, registries]));
+    });
+    expect(problems).to.deep.equal(NO_PROBLEMS);
+  });
+
+  it("makes a sidecar mandatory", async () => {
+    const page = "docs/guides/inject-a-sidecar.md";
+    const optional = await loadPlugin(page);
+    const always = await loadPlugin(page, (code) => code.replace(/metadata\.labels.* !== "true" \|\| /, ""));
+    const required = definePlugin({
+      name: "require-sidecar",
+      validate: {
+        on: onPodCreate,
+        handle({ object }, { deny }) {
+          if (!object.spec.initContainers) deny("the sidecar is missing");
+        },
+      },
+    })();
+    const registries = allow("docker.io", "registry.example.com");
+    await deployment.rollOut(release([optional, registries]));
+    const problems = await deployment.findProblems(writes, async () => {
+      await deployment.rollOut(release([always, registries]));
+      await deployment.rollOut(release([always, registries, required]));
+    });
+    expect(problems).to.deep.equal(NO_PROBLEMS);
+  });
+
+  it("adds a mandatory registry mirror", async () => {
+    const mirror = registryMirror({ mirrors: { "docker.io": "mirror.example.com/docker" } });
+    await deployment.rollOut(release([allow("docker.io")]));
+    const problems = await deployment.findProblems(writes, async () => {
+      await deployment.rollOut(release([allow("docker.io", "mirror.example.com")]));
+      await deployment.rollOut(release([allow("docker.io", "mirror.example.com"), mirror]));
+      await deployment.rollOut(release([allow("mirror.example.com"), mirror]));
+    });
+    expect(problems).to.deep.equal(NO_PROBLEMS);
+  });
+
+  it("removes a namespace that a plugin reads, and the server's Role there", async () => {
+    for (const namespace of ["kept", "removed"]) {
+      await kubectl(`create namespace ${namespace}`);
+      await kubectl(`create role server -n ${namespace} --verb=get,list,watch --resource=configmaps`);
+      await kubectl(`create rolebinding server -n ${namespace} --role=server --user=server`);
+    }
+    const reading = (...namespaces: string[]) => {
+      const reader = definePlugin({
+        name: "reader",
+        reads: { "v1/configmaps": { namespaces, keep: () => ({}) } },
+        validate: {
+          on: onPodCreate,
+          async handle(_request, { cluster }) {
+            for (const namespace of namespaces) await cluster.get("v1/configmaps", "settings", { namespace });
+          },
+        },
+      });
+      return release([reader(), allow("docker.io")], plane.kubeconfigFor("server"));
+    };
+    await deployment.rollOut(reading("kept", "removed"));
+    const problems = await deployment.findProblems(writes, async () => {
+      await deployment.rollOut(reading("kept"));
+      await kubectl("delete role,rolebinding server -n removed");
+    });
+    expect(problems).to.deep.equal(NO_PROBLEMS);
+  });
+
+  describe("for namespace-tenancy", () => {
+    const LEVEL = "pod-security.kubernetes.io/enforce";
+    const tenancy = (config: Partial<Parameters<typeof namespaceTenancy>[0]>) =>
+      namespaceTenancy({ allowedNames: ["team-*"], maxNamespacesPerOwner: 10_000, ...config });
+    const createNamespace = (user: string, metadata: object) =>
+      plane.request(NAMESPACES, { user, body: { metadata: { name: `team-${randomUUID()}`, ...metadata } } });
+
+    before(async () => {
+      await kubectl("create clusterrole create-namespaces --verb=create --resource=namespaces");
+      await kubectl("create clusterrolebinding tenants --clusterrole=create-namespaces --user=alice --user=bob");
+    });
+
+    it("changes the owners' ClusterRole, which only interrupts their RBAC permissions", async () => {
+      for (const role of ["old", "new"])
+        await kubectl(`create clusterrole ${role} --verb=create --resource=configmaps`);
+      await kubectl("create clusterrolebinding bob --clusterrole=old --user=bob");
+      const write = (user: string) => () =>
+        plane.request(`${NAMESPACES}/team-a/configmaps`, { user, body: { metadata: { name: randomUUID() } } });
+      const waitForAccess = (role: string) =>
+        waitUntil(
+          async () => {
+            const path = "/apis/rbac.authorization.k8s.io/v1/namespaces/team-a/rolebindings/gatewright-owners";
+            return (await plane.request(path)).body.roleRef?.name === role && (await write("alice")()).status === 201;
+          },
+          { what: `the role ${role}`, timeoutMs: 120_000 },
+        );
+      await deployment.rollOut(release([tenancy({ clusterRoles: { owners: "old" } })]));
+      await createNamespace("alice", { name: "team-a" });
+      await waitForAccess("old");
+      const problems = await deployment.findProblems({ valid: write("alice"), forbidden: write("bob") }, async () => {
+        await deployment.rollOut(release([tenancy({ clusterRoles: { owners: "new" } })]));
+        await waitForAccess("new");
+      });
+      expect(problems.stored).to.deep.equal([]);
+      for (const message of problems.failed) expect(message).to.include('User "alice" cannot create resource');
+    });
+
+    it("adds a mutator that sets a protected label", async () => {
+      const defaultLevel = definePlugin({
+        name: "default-level",
+        mutate: {
+          on: { "v1/namespaces": ["CREATE"] },
+          handle({ object: { metadata } }) {
+            metadata.labels = { [LEVEL]: "baseline", ...metadata.labels };
+          },
+        },
+      })();
+      const allowing = tenancy({ allowedValues: { [LEVEL]: ["baseline", "restricted"] } });
+      const valid = () => createNamespace("alice", {});
+      const forbidden = () => createNamespace("bob", { labels: { [LEVEL]: "privileged" } });
+      await deployment.rollOut(release([tenancy({})]));
+      const problems = await deployment.findProblems({ valid, forbidden }, async () => {
+        await deployment.rollOut(release([allowing]));
+        await deployment.rollOut(release([allowing, defaultLevel]));
+      });
+      expect(problems).to.deep.equal(NO_PROBLEMS);
+    });
+  });
+});
