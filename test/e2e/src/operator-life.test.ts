@@ -1,5 +1,5 @@
 // Follows docs/conversion.md from the installation of an operator to the removal of its old version, and checks that
-// no field is lost. `api-version-changes.test.ts` checks that the rules stay enforced.
+// no field is lost. `procedures/api-versions.test.ts` checks that the rules stay enforced.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";

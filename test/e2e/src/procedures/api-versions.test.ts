@@ -8,9 +8,9 @@ import { connectCluster, registerWebhooks } from "@gatewright/kubernetes";
 import { type ControlPlane, startControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
-import { createAuthority } from "../../../packages/core/test/test-authority.ts";
-import { pod } from "./pods.ts";
-import { type Service, startService } from "./rollouts/service.ts";
+import { createAuthority } from "../../../../packages/core/test/test-authority.ts";
+import { pod } from "../pods.ts";
+import { type Service, startService } from "../rollouts/service.ts";
 import {
   COUNT_FIELDS,
   type CrdVersions,
@@ -26,7 +26,7 @@ import {
   until,
   type Version,
   writeCrd,
-} from "./widget-operator.ts";
+} from "../widget-operator.ts";
 
 const NAME = "gatewright";
 const NAMESPACE = "gatewright-system";
