@@ -17,6 +17,7 @@ import {
 import { connectCluster, webhookConfigurations } from "@gatewright/kubernetes";
 import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
 import { loadConfigFile } from "@gatewright/server";
+import { startTcpProxy, waitForAuthorizer } from "@gatewright/test-helpers";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
@@ -75,7 +76,7 @@ describe("an outage", () => {
   }
 
   /** Registers a server's webhooks as an installation does, with the default exclusions. */
-  async function register({ endpoints, port }: Server): Promise<void> {
+  async function register({ endpoints, port }: Pick<Server, "endpoints" | "port">): Promise<void> {
     const clientConfig = { url: `https://127.0.0.1:${port}` };
     const options = { name: "gatewright", namespace: "gatewright-system", clientConfig, caBundle: await readCa() };
     const input = { apiVersion: "v1", kind: "List", items: webhookConfigurations(endpoints, options) };
@@ -318,6 +319,46 @@ describe("an outage", () => {
       await untilReadyz(enforcing, "not ready: plugin reader (needs a Role for v1/configmaps in team-a)");
       await grant("team-a");
       await untilReadyz(enforcing, "ok");
+    });
+
+    it("fails requests in a terminating replica, so docs/deploying.md waits for the old Pods to exit", async () => {
+      const [section] =
+        /^### Removing a plugin's access.*?^#/ms.exec(await readFile("docs/deploying.md", "utf8")) ?? [];
+      expect(section).to.include("old Pods have exited");
+      const namespace = "removed";
+      const reader = definePlugin({
+        name: "reader",
+        reads: { "v1/configmaps": { cache: false, namespaces: [namespace] } },
+        validate: {
+          on: { "v1/secrets": ["CREATE"] },
+          async handle(_, { cluster, warn }) {
+            await cluster.get("v1/configmaps", "settings", { namespace });
+            warn("the old replica responded");
+          },
+        },
+      });
+      await grant(namespace);
+      await waitForAuthorizer(plane);
+      const oldReplica = await start({
+        cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("reader") }),
+        shutdown: { gracePeriodSeconds: 600 },
+        webhooks: { "shared.example.com": { plugins: [reader()] } },
+      });
+      const newReplica = await start({ webhooks: { "shared.example.com": { plugins: [createValidator("secrets")] } } });
+      await using service = await startTcpProxy(oldReplica.port);
+      await register({ endpoints: oldReplica.endpoints, port: service.port });
+      await waitUntil(async () => (await tryCreate("secrets")).headers.warning, { what: "the old replica" });
+
+      // The rollout is complete, but the API server keeps its connection to the old replica.
+      service.target = newReplica.port;
+      const exited = oldReplica.close();
+      await plane.request(`${RBAC}/namespaces/${namespace}/roles/reader`, { method: "DELETE" });
+      await waitForAuthorizer(plane);
+      const { text } = await tryCreate("secrets");
+      // The second call ends the grace period.
+      await Promise.all([exited, oldReplica.close()]);
+      expect(text).to.include("GW_CLUSTER");
+      expect((await tryCreate("secrets")).status).to.equal(201);
     });
   });
 });
