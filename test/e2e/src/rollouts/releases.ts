@@ -46,6 +46,17 @@ const otherMutator = definePlugin({
   },
 })();
 
+/** Requires the mutation of `otherMutator`. */
+const requiresLabel = definePlugin({
+  name: "requires-label",
+  validate: {
+    on: onPodCreate,
+    handle({ object }, { deny }) {
+      if (object.metadata.labels?.["seen"] === undefined) deny("the label is required");
+    },
+  },
+})();
+
 const maxReplicasV1 = definePlugin({
   name: "max-replicas",
   validate: {
@@ -70,6 +81,8 @@ const strict = runAsNonRoot({ strict: true });
 const exception = { namespace: "default", reason: "a test", until: "2999-01-01" };
 const lenient = { plugins: [noHostNetwork] };
 const enforcing = { plugins: [noHostNetwork, strict] };
+const labeling = { plugins: [noHostNetwork, requiresLabel, otherMutator] };
+const failingOpen: WebhookOptions = { plugins: [otherMutator], failurePolicy: "Ignore" };
 const withPaths = (prefix: string) => ({
   ...enforcing,
   paths: { mutate: `/${prefix}-mutate`, validate: `/${prefix}-validate` },
@@ -102,6 +115,10 @@ const releases = {
     b: { plugins: [otherValidator, noHostNetwork] },
   },
   "plugin in b": { a: { plugins: [otherValidator] }, b: { plugins: [otherValidator, noHostNetwork] } },
+  grouped: { a: { plugins: [otherValidator, noHostNetwork] } },
+  "mutator in a": { a: labeling },
+  "mutator in both": { a: labeling, b: failingOpen },
+  "mutator in b": { a: { plugins: [noHostNetwork, requiresLabel] }, b: failingOpen },
   "two paths": withValidatePaths("/one", "/two"),
   "unused paths": withValidatePaths("/three", "/four"),
   "swapped paths": withValidatePaths("/two", "/one"),

@@ -3,10 +3,11 @@ import { readFileSync } from "node:fs";
 import { type ControlPlane, startControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { Installation } from "./installation.ts";
+import { Installation, type Problem } from "./installation.ts";
 import { autoscalers, pods, type Release, type Traffic } from "./releases.ts";
 
 const GUIDE = "docs/deploying.md";
+const CHECKLIST = "docs/production-checklist.md";
 
 interface Change {
   readonly from: Release;
@@ -50,6 +51,22 @@ const examples: Record<string, readonly Change[]> = {
     { from: "enforcing", to: "renamed" },
     { from: "v1", to: "v2", traffic: autoscalers },
   ],
+};
+
+/** The checklist's advice that moves a plugin, by a part of its text, and what happens if it's done in one rollout. */
+const moves: Record<string, { from: Release; via: Release; to: Release; problem: Problem }> = {
+  "as few webhooks as possible": {
+    from: "plugin in b",
+    via: "plugin in both",
+    to: "grouped",
+    problem: "admits a forbidden object",
+  },
+  "mutators to a separate webhook": {
+    from: "mutator in a",
+    via: "mutator in both",
+    to: "mutator in b",
+    problem: "denies a valid object",
+  },
 };
 
 function readTable(): { change: string; effect: string }[] {
@@ -123,6 +140,19 @@ describe(`as ${GUIDE} says, a rollout and its rollback`, () => {
       for (const example of examples[change] ?? expect.fail("this row has no example")) {
         await installation.deploy(example.from);
         await check({ traffic: pods, ...example });
+      }
+    });
+  }
+
+  for (const [advice, { from, via, to, problem }] of Object.entries(moves)) {
+    it(`needs two rollouts for "${advice}", as ${CHECKLIST} says`, async () => {
+      const sections = readFileSync(CHECKLIST, "utf8").split(/^## /m);
+      expect(sections.find((section) => section.includes(advice))).to.include("two rollouts");
+      await installation.deploy(from);
+      expect((await installation.rollOut(to, pods)).problems).to.deep.equal([problem]);
+      await installation.deploy(from);
+      for (const release of [via, to]) {
+        expect((await installation.rollOut(release, pods)).problems, release).to.deep.equal([]);
       }
     });
   }
