@@ -1,4 +1,5 @@
-// Follows the guide in handwritten projects. `gatewright register` needs Pods, so only cluster/journey.ts runs it.
+// Follows serve.md with the differences of the guide, in handwritten projects. `gatewright register` needs Pods, so only
+// cluster/journey.ts runs it.
 import { once } from "node:events";
 import * as fs from "node:fs";
 import type { IncomingMessage } from "node:http";
@@ -17,7 +18,8 @@ import { commonJsPackage, esmWorkspace, getTierPlugin, type HandwrittenProject }
 import { MANAGERS, type ManagerName, UsersMachine, writeFiles } from "./users-machine.ts";
 
 const PAGE = "docs/guides/existing-project.md";
-const snippets = findSnippets(PAGE, fs.readFileSync(PAGE, "utf8"));
+/** The blocks of the guide, and then those of the page whose differences it lists. */
+const snippets = [PAGE, "docs/guides/serve.md"].flatMap((page) => findSnippets(page, fs.readFileSync(page, "utf8")));
 
 /** The name and the namespace of the guide's installation. */
 const NAME = "my-webhook";
@@ -39,27 +41,29 @@ function replace(source: string, part: string | RegExp, replacement: string): st
   return result;
 }
 
-/** Returns the guide's source files in the project's style, plus a plugin that uses the project's own code. */
+/** Returns the source files of both pages in the project's style, plus a plugin that uses the project's own code. */
 function getSources(project: HandwrittenProject): Record<string, string> {
   const sources: Record<string, string> = { "src/paid-tier.ts": getTierPlugin(project) };
   for (const { code } of snippets.filter(({ language }) => language === "ts")) {
-    const [, file = ""] = /^\/\/ (.+)/.exec(code) ?? [];
+    const [, name = ""] = /^\/\/ (?:src\/)?(.+)/.exec(code) ?? [];
     const withPlugin =
-      file === "src/gatewright.config.ts"
+      name === "gatewright.config.ts"
         ? `import paidTier from "./paid-tier.js";\n${replace(code, "noHostNetwork()", "$&, paidTier()")}`
         : code;
-    sources[file] = withPlugin.replaceAll('.js";', `${project.extension}";`);
+    // Compile the integration test, but don't start another control plane for each package manager.
+    sources[`src/${name.replace("integration.test", "integration")}`] = withPlugin
+      .replaceAll(/\.[jt]s";/g, `${project.extension}";`)
+      .replaceAll(/^await /gm, project === commonJsPackage ? "void " : "await ");
   }
   return sources;
 }
 
 function getDockerfile(manager: ManagerName, { member }: HandwrittenProject): string {
-  const dockerfile = findBlock("FROM node").replace("/app/dist", join("/app", member, "dist"));
-  if (manager === "npm") return dockerfile;
+  const entryPoint = findBlock("ENTRYPOINT").replace("/app/dist", join("/app", member, "dist"));
   const lines = manager.startsWith("pnpm")
     ? findBlock("# pnpm").replace("pnpm@12", MANAGERS[manager].package)
     : findBlock(`# ${manager}`);
-  return replace(dockerfile, /(?:^RUN .*\n)+/m, lines);
+  return replace(replace(findBlock("FROM node"), /^RUN .*\n/m, lines), /^ENTRYPOINT .*\n/m, entryPoint);
 }
 
 for (const [manager, project] of [
@@ -101,7 +105,7 @@ for (const [manager, project] of [
       Object.assign(manifest.scripts, JSON.parse(findBlock('"scripts"')).scripts);
       writeFiles(member, { ...getSources(project), "package.json": manifest });
       await machine.sh(`${command} run build`, member);
-      expect(await machine.sh(`${command} run test`, member)).to.match(/ pass 5$| 5 passing/m);
+      expect(await machine.sh(`${command} run test`, member)).to.match(/ pass 6$| 6 passing/m);
     });
 
     it("denies the guide's Pod in gatewright dev", async () => {
@@ -111,7 +115,7 @@ for (const [manager, project] of [
         const [exportLine] = await dev.waitFor(/export KUBECONFIG=.*(?=\n)/);
         await dev.waitFor(/Inspector: http/);
         const { output } = await machine.start(`${exportLine}\n${findLine("kubectl run")}`, member).ended;
-        expect(output).to.include("host network is not allowed");
+        expect(output).to.include("hostPID is not allowed");
       } finally {
         await dev.stop();
       }
@@ -133,7 +137,11 @@ for (const [manager, project] of [
       // There's no Pod here, so the server needs free ports, and a kubeconfig for its ServiceAccount.
       const config = machine.read(join(project.member, "src/gatewright.config.ts"));
       writeFiles(member, {
-        "src/gatewright.config.ts": replace(config, "metrics: { port: 9090 }", "port: 0, cluster: {}"),
+        "src/gatewright.config.ts": replace(
+          config,
+          "metrics: { port: 9090 }",
+          "port: 0, cluster: { inCluster: false }",
+        ),
       });
       writeFiles(machine.repository, {
         "webhook.Dockerfile": getDockerfile(manager, project),
