@@ -1,4 +1,4 @@
-import { SYSTEM_CONTROLLERS } from "@gatewright/core";
+import { hasChanged, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { addFinalizer, createMutator, listFindings, type Mutate, testMutator } from "../../test/mutators.ts";
@@ -83,6 +83,80 @@ describe("PluginTester: the ReplicaSets of a Deployment", () => {
   }
   for (const [name, hook] of Object.entries(harmless)) {
     it(`passes a mutator that ${name}`, async () => expect(await getFailure(hook)).to.equal(""));
+  }
+});
+
+describe("PluginTester: restarts of workloads that are older than a mutator", () => {
+  const on = Object.fromEntries(
+    ["deployments", "statefulsets", "daemonsets"].map((resource) => [`apps/v1/${resource}`, ["CREATE", "UPDATE"]]),
+  );
+  const build = (kind: string, spec: object = {}, metadata: object = {}) => {
+    const { selector, template } = workload(kind, "web").spec;
+    return manifest("apps/v1", kind, { metadata: { name: "web", ...metadata }, spec: { selector, template, ...spec } });
+  };
+  const deployment = build("Deployment");
+  const annotate = ({ spec }: Any, value = "true") => ((spec.template.metadata.annotations ??= {}).touched = value);
+  const always: Mutate = (object) => annotate(object);
+
+  it("says what happens, and how to fix or accept it", async () => {
+    expect(await testMutator(createMutator(always, on), creates(deployment)))
+      .to.include("the plugin changed spec.template.metadata.annotations")
+      .and.include("kubectl annotate restarts the Pods of a Deployment that is older than the plugin")
+      .and.include("only if hasChanged(request, ({ spec }) => spec.template) is true")
+      .and.include('acceptedFindings: { "restarts older workloads": ');
+  });
+
+  const optedIn = build("Deployment", {}, { labels: { inject: "true" } });
+  const harmful: Record<string, [Mutate, Any]> = {
+    "changes a Deployment": [always, creates(deployment)],
+    "changes a StatefulSet": [always, creates(build("StatefulSet"))],
+    "changes a DaemonSet": [always, creates(build("DaemonSet"))],
+    "is tested with an update": [always, updates(deployment, optedIn)],
+    "needs an opt-in label": [(object) => object.metadata.labels?.inject && annotate(object), creates(optedIn)],
+  };
+  for (const [name, [mutate, request]] of Object.entries(harmful)) {
+    it(`fails a mutator that ${name}`, async () => {
+      expect(await listFindings(mutate, request, on)).to.deep.equal(["restarts older workloads"]);
+    });
+  }
+
+  const guarded =
+    (select: (object: Any) => unknown): Mutate =>
+    (object, _context, request) =>
+      hasChanged(request, select) && annotate(object);
+  const onDelete = { updateStrategy: { type: "OnDelete" } };
+  const harmless: Record<string, [Mutate, Any, object?]> = {
+    "waits for a change of the template": [guarded(({ spec }) => spec.template), creates(deployment)],
+    "also waits for its opt-in label": [
+      guarded(({ metadata, spec }) => [spec.template, metadata.labels?.inject]),
+      updates(deployment, optedIn),
+    ],
+    "handles only CREATE": [always, creates(deployment), { "apps/v1/deployments": ["CREATE"] }],
+    "changes only the workload's own metadata": [
+      ({ metadata }) => ((metadata.labels ??= {}).a = "b"),
+      creates(deployment),
+    ],
+    "changes a StatefulSet with OnDelete": [always, creates(build("StatefulSet", onDelete))],
+    "changes a DaemonSet with OnDelete": [always, creates(build("DaemonSet", onDelete))],
+    "changes a paused Deployment": [always, creates(build("Deployment", { paused: true }))],
+    "restarts a workload when the case asks for it": [
+      (object) => object.metadata.annotations?.restart && annotate(object, object.metadata.annotations.restart),
+      updates(deployment, build("Deployment", {}, { annotations: { restart: "1" } })),
+    ],
+    "adds the labels without which no workload can be stored": [
+      ({ spec }) => Object.assign((spec.template.metadata.labels ??= {}), spec.selector.matchLabels),
+      creates(build("Deployment", { selector: { matchLabels: { app: "web", tier: "front" } } })),
+    ],
+    "changes a custom resource with the same plural": [
+      always,
+      creates({ ...deployment, apiVersion: "example.com/v1" }),
+      { "example.com/v1/deployments": ["CREATE", "UPDATE"] },
+    ],
+  };
+  for (const [name, [mutate, request, rules = on]] of Object.entries(harmless)) {
+    it(`passes a mutator that ${name}`, async () => {
+      expect(await listFindings(mutate, request, rules)).to.deep.equal([]);
+    });
   }
 });
 
