@@ -11,6 +11,14 @@ const configMap = (currency: string, metadata = {}) => ({
   },
   data: { currency },
 });
+const managed = (group: string, kind: string) => ({
+  apiVersion: group === "" ? "v1" : `${group}/v1`,
+  kind,
+  metadata: {
+    name: "settings",
+    annotations: { "argocd.argoproj.io/tracking-id": `shop:${group}/${kind}:default/settings` },
+  },
+});
 const [stored, changed] = [configMap("EUR"), configMap("USD")];
 const missingOwner = { apiVersion: "v1", kind: "Secret", name: "missing", uid: "1" };
 const withRollback = { ...stored.metadata.annotations, "deprecated.deployment.rollback.to": "1" };
@@ -32,6 +40,9 @@ PluginTester.run(plugin, {
   denies: [
     { request: updates(stored, changed), message },
     { request: deletes(stored), message },
+    { request: deletes(managed("apps", "Deployment")), message },
+    { request: deletes(managed("apps", "StatefulSet")), message },
+    { request: deletes(managed("", "Service")), message },
     { name: "a label", request: updates(stored, configMap("EUR", { labels: { a: "b" } })), message },
     {
       name: "the annotation that makes the Deployment controller roll back",

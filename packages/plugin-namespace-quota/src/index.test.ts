@@ -126,6 +126,12 @@ PluginTester.run("namespace-quota", plugin, {
       message: "only administrators can change resourcequotas gatewright-quota",
     },
     {
+      name: "the deletion of the LimitRange by another user",
+      config: withLimits({ type: "Container", max: { cpu: 1 } }),
+      request: deletes(object("LimitRange", "gatewright-quota", "old")),
+      message: "only administrators can change limitranges gatewright-quota",
+    },
+    {
       name: "a quota that leaves no space for the managed quota",
       request: creates(object("ResourceQuota", "own", "old", { spec: { hard: { resourcequotas: "0" } } })),
       message: "only administrators can limit the number of ResourceQuotas and LimitRanges",

@@ -37,6 +37,26 @@ PluginTester.run(plugin, {
   ],
   denies: [
     {
+      request: deletes(claim("data", { labels })),
+      message: /^data is protected.* kubectl label -n shop persistentvolumeclaims\/data /,
+    },
+    ...[
+      { apiVersion: "v1", kind: "Service" },
+      { apiVersion: "apps/v1", kind: "Deployment" },
+      { apiVersion: "apps/v1", kind: "StatefulSet" },
+    ].map((type) => ({
+      request: deletes({ ...type, metadata: { name: "db", namespace: "shop", labels } }),
+      message: /^db is protected.* kubectl label -n shop \w+\/db /,
+    })),
+    {
+      request: deletes({
+        apiVersion: "apiextensions.k8s.io/v1",
+        kind: "CustomResourceDefinition",
+        metadata: { name: "disks.example.com", labels },
+      }),
+      message: /^disks\.example\.com is protected.* kubectl label customresourcedefinitions\/disks/,
+    },
+    {
       name: "a namespace with a protected object",
       request: deletes(namespace("shop")),
       message: /^shop contains protected objects\..* from PersistentVolumeClaim data$/,

@@ -50,7 +50,12 @@ PluginTester.run(plugin, {
       field: "spec.strategy.rollingUpdate.maxSurge",
       message: "must be at most 20 or 100%",
     })),
-    { request: creates(deployment(21)), field: "spec.replicas", message },
+    ...[
+      deployment(21),
+      { ...deployment(21), kind: "StatefulSet" },
+      { ...deployment(21), kind: "ReplicaSet" },
+      { ...deployment(21), apiVersion: "v1", kind: "ReplicationController" },
+    ].map((workload) => ({ request: creates(workload), field: "spec.replicas", message })),
     {
       name: "kubectl scale with too many replicas",
       request: updates(scale(1), scale(21), toScale),
