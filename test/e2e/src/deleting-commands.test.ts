@@ -118,7 +118,7 @@ describe("the documented commands that delete objects", () => {
         kubectl label namespace team-amy pod-security.kubernetes.io/enforce=privileged ${flags}
         kubectl create configmap app --namespace team-amy ${flags}`);
     await waitUntil(async () => (await attempt()) === "namespace/monitoring\nnamespace/team-amy\nconfigmap/app");
-    await shell(await findBlock("docs/deploying.md", "own-namespace"));
+    await shell(await findBlock("packages/plugin-namespace-tenancy/docs/uninstall.md", "own-namespace"));
     await waitUntil(async () => (await attempt()) === "configmap/app");
   });
 

@@ -10,6 +10,8 @@ import { parse } from "yaml";
 import { namespace as serverNamespace } from "./gatewright-command.ts";
 import { NAMESPACES, OWNERS, RBAC, RBAC_GROUP, useInstalledTenancy } from "./installed-tenancy.ts";
 
+const UNINSTALL_PAGE = "packages/plugin-namespace-tenancy/docs/uninstall.md";
+
 /** Returns the documents of the first YAML block in manual-setup.md that contains a text. */
 async function readBlock(text: string) {
   const file = "../../../../packages/plugin-namespace-tenancy/docs/manual-setup.md";
@@ -75,7 +77,7 @@ describe("the namespace-tenancy docs", () => {
   };
   /** Returns the names of a namespace's Roles that the command in "Before you uninstall" lists. */
   const listRoles = async (namespace: string) => {
-    const page = await readFile("docs/deploying.md", "utf8");
+    const page = await readFile(UNINSTALL_PAGE, "utf8");
     const [, listing = "", filter = ""] =
       /kubectl (get roles .*) \| jq -r '([^']*)'/.exec(page) ?? expect.fail("no list");
     const lines = (await jq.raw(await kubectl(listing), filter, ["-r"])).split("\n");
@@ -101,8 +103,8 @@ describe("the namespace-tenancy docs", () => {
 
   it("limit owners after an emergency unregister, and find the Roles with which they keep their permissions", async () => {
     const { plane } = tenancy;
-    const page = await readFile("docs/deploying.md", "utf8");
-    const [, deletion = ""] = /### After you unregister.*?^kubectl (.*?)$/ms.exec(page) ?? expect.fail("no deletion");
+    const page = await readFile(UNINSTALL_PAGE, "utf8");
+    const [, deletion = ""] = /## After you unregister.*?^kubectl (.*?)$/ms.exec(page) ?? expect.fail("no deletion");
     // Only this test uses nora. Other files give their users cluster-wide permissions in the shared control plane.
     const labels = { "pod-security.kubernetes.io/enforce": "privileged" };
     const label = async (name: string) =>
