@@ -16,18 +16,30 @@ describe("the first steps in a reference plugin's README", () => {
   });
   afterEach(() => machine.remove());
 
+  /** Generates the manifests from the project's gatewright.config.ts, and then from the YAML that replaces it. */
+  async function expectManifests(file: string, page: string, namespace: string): Promise<void> {
+    const generate = () => machine.sh("npx --no-install gatewright manifests --image registry.example.com/a:1");
+    expect(await generate()).to.include(`namespace: ${namespace}\n`);
+    // The image's `npm ci --omit=dev` must install the server.
+    expect(JSON.parse(machine.read("package.json")).dependencies).to.have.property("@gatewright/server");
+    const yaml = findSnippets(file, page).find(({ code }) => code.startsWith("webhooks:"));
+    await machine.sh("rm gatewright.config.ts");
+    writeFiles(machine.repository, { "gatewright.yaml": yaml?.code ?? expect.fail("no YAML configuration") });
+    expect(await generate()).to.include(`namespace: ${namespace}\n`);
+  }
+
   for (const plugin of ["run-as-nonroot", "namespace-tenancy", "namespace-quota"]) {
     it(`${plugin}: pass the check with gatewright dev`, async () => {
       const file = `packages/plugin-${plugin}/README.md`;
       const page = toUnreleased(readFileSync(file, "utf8"));
-      const [install = "", yaml = "", start = "", check = ""] = findSnippets(
+      const [install = "", config = "", start = "", check = ""] = findSnippets(
         file,
         page.slice(page.indexOf("## Installation")),
       ).map(({ code }) => code.trim());
       expect(start).to.include("gatewright dev");
       await machine.sh(/(?<=`)npm init[^`]+/.exec(page)?.[0] ?? expect.fail("no npm init"));
       await machine.expectVendor(`. ${install.match(/(?<= )@?gatewright\S*/g)?.join(" ")}`);
-      writeFiles(machine.repository, { "gatewright.yaml": yaml });
+      writeFiles(machine.repository, { "gatewright.config.ts": config });
       const dev = machine.start(`${start} --port 0`);
       try {
         const [exportCommand] = await dev.waitFor(/export KUBECONFIG=.*\n/);
@@ -38,12 +50,9 @@ describe("the first steps in a reference plugin's README", () => {
       } finally {
         await dev.stop();
       }
-      writeFiles(machine.repository, {
-        "gatewright.yaml": `${yaml}\n${/deployment: \{ name: \S+ \}/.exec(page)?.[0]}`,
-      });
-      await machine.sh("npx --no-install gatewright manifests --image registry.example.com/gatewright:1");
       const [skip] = /--skip GWD[^`]+/.exec(page) ?? [];
-      if (skip !== undefined) await machine.sh(`npx --no-install gatewright doctor -c gatewright.yaml ${skip}`);
+      if (skip !== undefined) await machine.sh(`npx --no-install gatewright doctor -c gatewright.config.ts ${skip}`);
+      await expectManifests(file, page, `${plugin}-system`);
     });
   }
 
@@ -54,10 +63,7 @@ describe("the first steps in a reference plugin's README", () => {
     await machine.sh(/(?<=`)npm init[^`]+/.exec(page)?.[0] ?? expect.fail("no npm init"));
     const packages = findBlock("sh").match(/(?<= )@?gatewright\S*/g);
     await machine.expectVendor(`. ${packages?.join(" ")}`);
-    writeFiles(machine.repository, {
-      "gatewright.yaml": `${findBlock("yaml")}\n${/deployment: \{ name: \S+ \}/.exec(page)?.[0]}`,
-    });
-    const manifests = await machine.sh("npx --no-install gatewright manifests --image registry.example.com/a:1");
-    expect(manifests).to.include(`namespace: ${/kubectl create namespace (\S+)/.exec(page)?.[1]}\n`);
+    writeFiles(machine.repository, { "gatewright.config.ts": findBlock("ts") });
+    await expectManifests(file, page, /kubectl create namespace (\S+)/.exec(page)?.[1] ?? expect.fail("no namespace"));
   });
 });

@@ -1,4 +1,4 @@
-// Runs the examples at the top of each reference plugin's README, and then its "Check that it works".
+// Runs the TypeScript and YAML configurations in each reference plugin's README, and then its "Check that it works".
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
@@ -72,7 +72,7 @@ describe("the opening of each reference plugin's README", () => {
     await target.moveLeader("etcd-0");
     const file = join(project, `example-${fileCount++}.${language === "ts" ? "mts" : "yaml"}`);
     const local = code.replace(/http:\/\/etcd-(\d)[^"]+/g, (_, ordinal) => target.members[ordinal]?.endpoint ?? "");
-    await writeFile(file, local.replace("await serve(", "export default ("));
+    await writeFile(file, local);
     const config: ServerOptions | string = language === "ts" ? (await import(pathToFileURL(file).href)).default : file;
     server = await startTestServer(plane, config);
   }
