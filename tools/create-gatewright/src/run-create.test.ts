@@ -114,7 +114,7 @@ describe("runCreate(args, process)", () => {
       ".gitignore",
       ".oxlintrc.json",
       "README.md",
-      "gatewright.yaml",
+      "gatewright.config.ts",
       "package.json",
       "plugins",
       "samples",
