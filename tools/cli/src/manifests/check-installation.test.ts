@@ -58,6 +58,18 @@ describe("validation in gatewright manifests", () => {
     const { code, err } = await run(`${TLS}deployment: { ${VOLUMES} }${webhooks}`);
     expect(code).to.equal(2);
     expect(err).to.include("/deployment: needs an image with your plugins");
+    expect(err).to.include("or the one in Gatewright's repository");
+  });
+
+  it("doesn't suggest Gatewright's Dockerfile for gatewright.config.ts, which that image wouldn't contain", async () => {
+    const source = `import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import { defineConfig } from "@gatewright/server";
+export default defineConfig({ webhooks: { "pods.example.com": { plugins: [runAsNonRoot()] } }, deployment: {} });`;
+    await writeFile(join(cwd, "gatewright.config.ts"), source);
+    const terminal = createTestTerminal({ cwd });
+    expect(await runGatewright(["manifests"], terminal)).to.equal(2);
+    expect(terminal.err()).not.to.include("or the one in Gatewright's repository");
+    expect(terminal.err()).to.include("the image must contain this file");
   });
 
   it("rejects settings that cannot work in a cluster, all at once", async () => {

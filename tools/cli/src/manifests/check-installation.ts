@@ -28,10 +28,12 @@ type ReportIssue = (pointer: string, message: string) => void;
  * cannot work. With `warnings`, it works, but can be improved.
  *
  * @param image - the server's image, from the file or the command line
+ * @param isYaml - whether the file is YAML, which the manifests contain. Any other file must be in the image.
  */
 export function checkInstallation(
   file: ConfigFile,
   image: string | undefined,
+  isYaml: boolean,
 ): Record<"errors" | "warnings", LocatedIssue[]> {
   const errors: LocatedIssue[] = [];
   const warnings: LocatedIssue[] = [];
@@ -54,7 +56,7 @@ export function checkInstallation(
     error("/events", "needs a cluster, or the server exits: add cluster: { inCluster: true }");
   }
   checkPlugins(file, error, warn);
-  checkImage(image, error, warn);
+  checkImage(image, isYaml, error, warn);
   checkDeployment(file, error, warn);
   checkVolumes(file, error);
   checkEnv(file, error);
@@ -193,13 +195,16 @@ export const isImageReference = (text: string): boolean => IMAGE_REFERENCE.test(
 /** Matches an image with a digest, or with a tag other than `latest`. */
 const PINNED_IMAGE = /@sha256:|:(?!latest$)[^/:]+$/;
 
-function checkImage(image: string | undefined, error: ReportIssue, warn: ReportIssue): void {
+function checkImage(image: string | undefined, isYaml: boolean, error: ReportIssue, warn: ReportIssue): void {
   if (image === undefined) {
+    const dockerfile = isYaml
+      ? "or the one in Gatewright's repository if you have no custom plugin packages"
+      : "because the image must contain this file (see docs/guides/serve.md in Gatewright's repository)";
     error(
       "/deployment",
       "needs an image with your plugins: build it with `docker build -t IMAGE .`, and push it with `docker push " +
-        "IMAGE`. Use your project's Dockerfile, or the one in Gatewright's repository if you have no custom plugin " +
-        "packages. Then set deployment.image or use --image IMAGE, such as registry.example.com/my-webhook:1",
+        `IMAGE\`. Use your project's Dockerfile, ${dockerfile}. ` +
+        "Then set deployment.image or use --image IMAGE, such as registry.example.com/my-webhook:1",
     );
   } else if (!isImageReference(image)) {
     error("/deployment/image", `must be host/name:tag in lowercase, not "${image}"`);

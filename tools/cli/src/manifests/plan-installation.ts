@@ -79,7 +79,7 @@ export async function planInstallation(
     return `${location}: ${pointer}: warning: ${message}`;
   };
   const serverImage = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected);
-  const { errors, warnings } = checkInstallation(inspected.file, serverImage);
+  const { errors, warnings } = checkInstallation(inspected.file, serverImage, inspected.text !== undefined);
   // `checkInstallation` reports a missing image as an error, so the second condition only narrows the type.
   if (errors.length > 0 || serverImage === undefined) {
     throw new ConfigurationError(errors.map(inspected.locate), configPath);
