@@ -1,5 +1,6 @@
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
@@ -66,6 +67,23 @@ describe("gatewright-server", () => {
       expect(code).to.equal(2);
     });
   }
+
+  it("keeps cluster.timeoutMs, but not deployment's inCluster, with --kubeconfig", async () => {
+    const silent = createServer((socket) => socket.on("error", () => {}).resume()).listen(0, "127.0.0.1");
+    await once(silent, "listening");
+    try {
+      const kubeconfig = JSON.stringify({
+        clusters: [{ name: "a", cluster: { server: `https://127.0.0.1:${(silent.address() as AddressInfo).port}` } }],
+        contexts: [{ name: "a", context: { cluster: "a" } }],
+        "current-context": "a",
+      });
+      const files = { kubeconfig, "gatewright.yaml": `${CONFIG}cluster: { timeoutMs: 50 }\ndeployment: {}` };
+      const { stderr } = await run(files, ["--kubeconfig", "kubeconfig", "--port", "0"]);
+      expect(stderr).to.include("no complete response within 0.05 s");
+    } finally {
+      await once(silent.close(), "close");
+    }
+  });
 
   it("exits with 3 if the API server of --kubeconfig and --context cannot be reached", async () => {
     const kubeconfig = JSON.stringify({

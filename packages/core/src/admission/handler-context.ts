@@ -1,5 +1,5 @@
 import { reviewAccess, toAccessReviewSpec } from "../cluster/access-review.ts";
-import { CALL_TIMEOUT_MS, detach } from "../cluster/scoped-cluster.ts";
+import { detach } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest, UserInfo } from "../k8s/admission-review.ts";
 import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
@@ -161,7 +161,7 @@ function checkAccess(
     const message = `plugin "${plugin.name}" needs a cluster for can(): add cluster: {} to the configuration file`;
     throw new GatewrightError("GW_CLUSTER_CONFIG", message);
   }
-  const options = { signal, timeoutMs: CALL_TIMEOUT_MS, plugin: plugin.name };
+  const options = { signal, plugin: plugin.name };
   return detach(plugin, async () => reviewAccess(await connect(), spec, options));
 }
 

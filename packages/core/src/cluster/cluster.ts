@@ -96,8 +96,8 @@ export interface ClusterDeleteOptions extends NamespaceOption {
  * `get` and `list` return the frozen results of the functions in `reads`, and `Kept` maps each resource to its result
  * type. Write methods return whole objects. `metadata.managedFields` is always stripped, and `update` doesn't need it.
  *
- * Calls time out at the review's deadline or after 5 seconds, whichever comes first. They throw a `ClusterError` if the
- * API server rejects the request or doesn't respond.
+ * Calls time out at the review's deadline or after `cluster.timeoutMs` (default: 5000), whichever comes first. They
+ * throw a `ClusterError` if the API server rejects the request or doesn't respond.
  */
 export interface Cluster<Kept = Record<never, never>> {
   /**

@@ -109,7 +109,7 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     expect(Object.isFrozen(found)).to.equal(true);
     expect(await cluster.get("v1/namespaces", "c")).to.equal(undefined);
     expect(connection.calls).to.deep.equal(["get v1/namespaces b", "get v1/namespaces c"]);
-    expect(connection.last).to.include({ signal, timeoutMs: 5_000 });
+    expect(connection.last).to.include({ signal }).and.not.have.property("timeoutMs");
   });
 
   it("requests objects from the API server while the cache is not current", async () => {
@@ -223,7 +223,7 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     const { cluster, connection } = setUp();
     expect(await cluster.create(QUOTAS, quota)).to.deep.equal(quota);
     expect(connection.last.fieldManager).to.equal("gatewright-tenancy");
-    expect(connection.last.timeoutMs).to.equal(5_000);
+    expect(connection.last).not.to.have.property("timeoutMs");
     await cluster.update(QUOTAS, quota);
     await cluster.apply(QUOTAS, quota);
     await cluster.delete(QUOTAS, "q", { namespace: "a", uid: "u" });

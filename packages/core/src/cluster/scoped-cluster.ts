@@ -31,11 +31,6 @@ export interface ClusterBackend {
   username(): Promise<string>;
 }
 
-/**
- * Maximum duration of a plugin's call to the API server, in milliseconds. The call ends sooner if the plugin's handler
- * has less time left.
- */
-export const CALL_TIMEOUT_MS = 5_000;
 /** Limits the negative cache of each plugin, because its keys contain namespaces that users can choose. */
 const MAX_MISSING_KEYS = 10_000;
 const MAX_NAMESPACE_LENGTH = 63;
@@ -162,7 +157,7 @@ class ScopedCluster {
     const { logWrite } = this.#scope;
     if (logWrite) return Promise.resolve(logWrite("delete", resource, { name, namespace }));
     const callOptions = { ...options, namespace: namespace || undefined };
-    return detach(this.#scope, () => connection.delete(resource, name, { ...callOptions, ...this.#getCallLimits() }));
+    return detach(this.#scope, () => connection.delete(resource, name, { ...callOptions, signal: this.#scope.signal }));
   };
 
   get namespace() {
@@ -213,7 +208,7 @@ class ScopedCluster {
     name: string,
     namespace: string | undefined,
   ): Promise<KubernetesObject | undefined> {
-    const options = { ...this.#getCallLimits(), plugin: this.#shared.plugin };
+    const options = { signal: this.#scope.signal, plugin: this.#shared.plugin };
     return detach(this.#scope, () =>
       connection
         .get(read.resource, name, { namespace: namespace || undefined, ...options })
@@ -237,7 +232,7 @@ class ScopedCluster {
     const pending = this.#shared.pendingLists.get(key);
     if (pending !== undefined) return untilAborted(pending, this.#scope.signal);
     // Don't pass this handler's signal, which would abort the request for all handlers that share it.
-    const options = { timeoutMs: CALL_TIMEOUT_MS, plugin: this.#shared.plugin };
+    const options = { plugin: this.#shared.plugin };
     const request = connection
       .list(resource, { ...callOptions, transform, ...options })
       .catch(ignoreNotInstalled({ resource, optional }, connection, options))
@@ -263,14 +258,13 @@ class ScopedCluster {
       logWrite(verb, resource, object.metadata ?? {});
       return Promise.resolve(toFrozenObject(clone(object)));
     }
-    const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#shared.plugin}`, ...this.#getCallLimits() };
+    const writeOptions: WriteOptions = {
+      fieldManager: `gatewright-${this.#shared.plugin}`,
+      signal: this.#scope.signal,
+    };
     // Copy the object now, because the plugin could change it before the detached call starts.
     const copy = clone(object);
     return detach(this.#scope, () => connection[verb](resource, copy, writeOptions).then(toFrozenObject));
-  }
-
-  #getCallLimits(): { signal: AbortSignal; timeoutMs: number } {
-    return { signal: this.#scope.signal, timeoutMs: CALL_TIMEOUT_MS };
   }
 
   #getActiveBackend(verb: string): ClusterBackend {

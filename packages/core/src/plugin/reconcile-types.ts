@@ -30,7 +30,7 @@ export interface ReconcileContext<Config = unknown, State = unknown, Kept = Reco
   readonly state: State;
   /**
    * The cluster, limited to the plugin's `reads` and `writes`. Calls throw `GW_RECONCILE_ENDED` once another server may
-   * hold the Lease. Each call times out after 5 seconds.
+   * hold the Lease. Each call times out after `cluster.timeoutMs` (default: 5000).
    */
   readonly cluster: Cluster<Kept>;
   /** The plugin's logger. Each line has the object's name and namespace. */

@@ -57,7 +57,13 @@ async function start({
   const options = await loadServerOptions(inspected, loadOptions);
   if (port !== undefined) options.port = port;
   if ((kubeconfig ?? context) !== undefined) {
-    const settings = { ...(kubeconfig !== undefined && { kubeconfig }), ...(context !== undefined && { context }) };
+    // The flags replace the keys that select a cluster.
+    const { kubeconfig: _kubeconfig, context: _context, inCluster: _inCluster, ...kept } = inspected.file.cluster ?? {};
+    const settings = {
+      ...kept,
+      ...(kubeconfig !== undefined && { kubeconfig }),
+      ...(context !== undefined && { context }),
+    };
     options.cluster = toClusterSource(settings, cwd, inspected.file);
   }
   // `serve` doesn't return the error of a failed startup, so capture a connection error here to choose the exit code.

@@ -16,7 +16,7 @@ import { recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import { getNamespaceSelectors, type InspectedConfigFile, inspectConfigFile } from "@gatewright/server/config";
 import Koa from "koa";
-import { getServerIdentity, type ServerIdentity } from "../../arguments/cluster.ts";
+import { getServerIdentity } from "../../arguments/cluster.ts";
 import { configLoaders, findTsconfig, registerTsxForDebugging } from "../../arguments/config-loaders.ts";
 import type { PluginRead } from "../missing-resources.ts";
 import { startCrdWebhook } from "./keep-conversion-url.ts";
@@ -109,7 +109,7 @@ function startWebhooks(
     log,
     watchdog: options.watchdog ?? true,
   };
-  if (options.cluster !== undefined) devOptions.cluster = () => connect(cluster, getServerIdentity(file));
+  if (options.cluster !== undefined) devOptions.cluster = () => connect(cluster, file);
   if (isLocalCluster) {
     devOptions.leaderElection = { namespace: getServerIdentity(file).namespace, ...options.leaderElection };
   }
@@ -181,10 +181,10 @@ async function listReads({ webhooks }: ServerOptions): Promise<PluginRead[]> {
  */
 async function connect(
   { url, ...options }: PreparedCluster["cluster"],
-  { namespace }: ServerIdentity,
+  file: InspectedConfigFile["file"],
 ): Promise<ClusterConnection> {
-  const connection = await connectCluster(options);
-  if (connection.url === url) return { ...connection, namespace };
+  const connection = await connectCluster({ ...options, ...pickDefined(file.cluster ?? {}, ["timeoutMs"]) });
+  if (connection.url === url) return { ...connection, namespace: getServerIdentity(file).namespace };
   await connection.close();
   throw new Error(
     `the kubeconfig's current context is now ${connection.url}, but the webhooks are registered in ${url}: ` +
