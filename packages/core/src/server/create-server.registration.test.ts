@@ -156,7 +156,7 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
       }),
     );
     expect(error.code).to.equal("GW_CLUSTER_CONFIG");
-    expect(error.message).to.include("add cluster: {} to the configuration file");
+    expect(error.message).to.include("add cluster: {} to defineConfig() from @gatewright/server");
   });
 
   it("is not ready until the caBundle verifies its certificate, and reports the expiry of both", async () => {

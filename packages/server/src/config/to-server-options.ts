@@ -73,10 +73,11 @@ function toCertificateOptions(
 ): TlsOptions | CertificateProvider {
   const settings = getCertificateSettings(file);
   if (settings !== undefined) {
-    return async (context) => {
+    const provider: CertificateProvider = async (context) => {
       const { selfManagedCertificate } = await importKubernetes();
       return selfManagedCertificate(settings)(context);
     };
+    return Object.assign(provider, { isDeploymentDefault: hasDeploymentDefaults(file) });
   }
   const { files, certManager, development } = file.tls;
   if (certManager !== undefined) {
@@ -147,8 +148,14 @@ export function getRegistrationSettings(file: ConfigFile): FileRegistration {
 }
 
 function toRegistrationProvider(file: ConfigFile): RegistrationProvider {
-  return async (context) => {
+  const provider: RegistrationProvider = async (context) => {
     const { registerWebhooks } = await importKubernetes();
     return registerWebhooks(getRegistrationSettings(file))(context);
   };
+  return Object.assign(provider, { isDeploymentDefault: hasDeploymentDefaults(file) });
+}
+
+/** Returns whether `withDeploymentDefaults` applies to a configuration. */
+function hasDeploymentDefaults({ deployment, tls }: ConfigFile): boolean {
+  return deployment !== undefined && (tls?.secret ?? tls?.certManager) !== undefined;
 }

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { createServer, definePlugin } from "@gatewright/core";
+import { inspect } from "node:util";
+import { type ConfigurationError, createServer, createWebhooks, definePlugin } from "@gatewright/core";
 import noLatestTag from "@gatewright/policies/no-latest-tag";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
@@ -61,6 +62,47 @@ describe("defineConfig(config)", () => {
       expect(file?.cluster).to.deep.equal({ inCluster: true });
     }
   });
+
+  const clusters: [config: object, cluster: object][] = [
+    [{ cluster: {} }, { inCluster: true }],
+    [{ cluster: { timeoutMs: 9 } }, { inCluster: true, timeoutMs: 9 }],
+    [{ cluster: { kubeconfig: undefined, inCluster: undefined } }, { inCluster: true }],
+    [{ cluster: { inCluster: false } }, { inCluster: false }],
+    [{ cluster: { kubeconfig: "a" } }, { kubeconfig: "a" }],
+    [{ cluster: { context: "a" } }, { context: "a" }],
+    [{ cluster: {}, tls: { files } }, {}],
+    [{ cluster: {}, tls: { certManager }, registration: false }, {}],
+  ];
+  for (const [config, cluster] of clusters) {
+    it(`connects with ${inspect(cluster)} for deployment and ${inspect(config, { breakLength: Infinity })}`, () => {
+      const { file } = getDeclaration(defineConfig({ webhooks, deployment: {}, ...config })) ?? {};
+      expect(file?.cluster).to.deep.equal(cluster);
+    });
+  }
+
+  const embedded: [config: Partial<Config>, blamed: Record<string, boolean>][] = [
+    [{ deployment: {} }, { "/tls": true, "/registration": true }],
+    [
+      { deployment: {}, tls: { certManager } },
+      { "/tls": false, "/registration": true },
+    ],
+    [
+      { deployment: {}, tls: { files }, cluster: {}, registration: {} },
+      { "/tls": false, "/registration": false },
+    ],
+    [
+      { tls: { secret: {} }, cluster: {}, registration: {} },
+      { "/tls": false, "/registration": false },
+    ],
+  ];
+  for (const [config, blamed] of embedded) {
+    it(`lets createWebhooks tell which options deployment sets in ${JSON.stringify(config)}`, async () => {
+      const error = await createWebhooks(defineConfig({ webhooks, ...config })).catch((thrown: unknown) => thrown);
+      const { issues } = error as ConfigurationError;
+      const entries = issues.map(({ pointer, message }) => [pointer, message.includes("deployment")]);
+      expect(Object.fromEntries(entries)).to.deep.equal(blamed);
+    });
+  }
 
   it("rejects registration: true, and names the valid values", () => {
     // @ts-expect-error The compiler rejects it too.

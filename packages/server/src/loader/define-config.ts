@@ -55,7 +55,8 @@ const functionsSchema = {
  *
  * With `deployment`, the server by default stores its certificate in a Secret, authenticates with its Pod's service
  * account, and registers its webhooks. `registration: false` selects manual registration. With `tls.files` or a
- * development certificate, none of these defaults apply. `inspector` requires `@gatewright/inspector`.
+ * development certificate, none of these defaults apply. To use a kubeconfig instead of the service account, set
+ * `cluster.kubeconfig`. `inspector` requires `@gatewright/inspector`.
  *
  * @throws ConfigurationError listing all issues, each with a JSON pointer. The server checks the plugins when it
  * starts.
