@@ -8,7 +8,7 @@ import { waitUntil } from "./wait-until.ts";
 const PROBE_TIMEOUT_MS = 2_000;
 const LOG_TAIL_LINES = 15;
 
-/** Options for `startChild`, which starts a program as a child process. */
+/** Options for `startChild`, which starts a program as a child process. @internal */
 export interface ChildOptions {
   /** The name of the program in error messages. */
   name: string;
@@ -22,7 +22,7 @@ export interface ChildOptions {
   guard: OrphanGuard;
 }
 
-/** A child process that writes its output to a log file. */
+/** A child process that writes its output to a log file. @internal */
 export interface Child {
   name: string;
   pid: number;
@@ -42,6 +42,7 @@ export interface Child {
  * Waits for a child process to become ready by polling `ready` until it returns true. An error counts as not ready.
  *
  * @throws Error with the last lines of the child's log if the child exits first or `timeoutMs` elapses
+ * @internal
  */
 export async function untilReady(
   child: Child,
@@ -57,7 +58,10 @@ export async function untilReady(
   if (failure) throw new Error(`${failure}. The last lines of its log:\n${await child.lastLines()}`);
 }
 
-/** Starts a child process in its own session, so that Ctrl-C only reaches the parent, which decides what to stop. */
+/**
+ * Starts a child process in its own session, so that Ctrl-C only reaches the parent, which decides what to stop.
+ * @internal
+ */
 export async function startChild(options: ChildOptions): Promise<Child> {
   const { name, file, args, env, cwd, logFile, guard } = options;
   const logFd = openSync(logFile, "a", 0o600);

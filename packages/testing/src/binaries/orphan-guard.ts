@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 
-/** Kills child processes and removes a temporary directory when the parent process exits, even on SIGKILL. */
+/** Kills child processes and removes a temporary directory when the parent process exits, even on SIGKILL. @internal */
 export interface OrphanGuard {
   /** Registers a child process to kill when this process exits. */
   watch(pid: number): void;
@@ -23,6 +23,7 @@ rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }
 /**
  * Kills child processes and removes a temporary directory when this process exits for any reason. The cleanup runs in a
  * separate shell, because exit hooks don't run on SIGKILL.
+ * @internal
  */
 export function killOnParentExit(dir: string): OrphanGuard {
   const pids = new Set<number>();
