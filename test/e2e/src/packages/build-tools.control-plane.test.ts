@@ -56,20 +56,20 @@ function generateFullServerSource(etcd: EtcdCluster): string {
   return `
     import { serve } from "@gatewright/core";
     import { withInspector } from "@gatewright/inspector";
-    import { connectCluster } from "@gatewright/kubernetes";
     import etcdGuard from "@gatewright/plugin-etcd-leader-guard";
     import signatures from "@gatewright/plugin-image-signatures";
     import quota from "@gatewright/plugin-namespace-quota";
     import tenancy from "@gatewright/plugin-namespace-tenancy";
     import nonroot from "@gatewright/plugin-run-as-nonroot";
     import noLatestTag from "@gatewright/policies/no-latest-tag";
+    import { defineConfig } from "@gatewright/server";
     ${policies.map((name) => `import "@gatewright/policies${name.slice(1)}";`).join("\n")}
 
     const clusters = [{ name: "main", namespace: "${NAMESPACE}", members: ${JSON.stringify(members)} }];
     const rules = [{ images: ["127.0.0.1:1/shop"], signedBy: ${JSON.stringify(signedBy)} }];
-    void serve(withInspector({
+    void serve(withInspector(defineConfig({
       port: Number(process.env.PORT),
-      cluster: () => connectCluster(),
+      cluster: {},
       webhooks: {
         "etcd.example.com": { plugins: [etcdGuard({ clusters })] },
         "signatures.example.com": { plugins: [signatures({ rules })] },
@@ -78,7 +78,7 @@ function generateFullServerSource(etcd: EtcdCluster): string {
         "nonroot.example.com": { plugins: [nonroot()] },
         "tags.example.com": { plugins: [noLatestTag()] },
       },
-    }, 0));`;
+    }), 0));`;
 }
 
 describe(`${PAGE}, with the packed packages`, () => {
