@@ -16,6 +16,9 @@ const OUTPUT_FOLDER = ".cache/snippets";
 /** Matches languages of code blocks that look as if their code was checked, although it is not. */
 const UNCHECKED_LANGUAGE = /^(?:ts\s.*|tsx|typescript|mts|js|jsx|javascript|mjs)\b/;
 
+/** These pages need generated types, or another page's files. Their own tests compile the code in a project. */
+const COMPILED_BY_TESTS = ["docs/tutorial.md", "docs/guides/existing-project.md"];
+
 /** Third-party packages that snippets import, each mapped to a workspace package that has it installed. */
 const LIBRARIES = {
   express: "packages/core",
@@ -109,8 +112,7 @@ for (const snippet of readSnippets()) {
   if (UNCHECKED_LANGUAGE.test(snippet.language)) {
     errors.push(`${location}: fence it as \`ts\`, which is checked, or as \`text\`, which is not`);
   }
-  // The tutorial needs generated types. Its own test compiles the code in a new project.
-  if (snippet.language !== "ts" || snippet.file === "docs/tutorial.md") continue;
+  if (snippet.language !== "ts" || COMPILED_BY_TESTS.includes(snippet.file)) continue;
   try {
     snippetsByPath.set(writeSnippet(snippet), snippet);
   } catch {
