@@ -66,6 +66,8 @@ describe("validation in gatewright manifests", () => {
 import { defineConfig } from "@gatewright/server";
 export default defineConfig({ webhooks: { "pods.example.com": { plugins: [runAsNonRoot()] } }, deployment: {} });`;
     await writeFile(join(cwd, "gatewright.config.ts"), source);
+    // tsx would stay registered for the other tests in this process.
+    await writeFile(join(cwd, "package.json"), JSON.stringify({ type: "module", gatewright: { transpile: false } }));
     const terminal = createTestTerminal({ cwd });
     expect(await runGatewright(["manifests"], terminal)).to.equal(2);
     expect(terminal.err()).not.to.include("or the one in Gatewright's repository");
