@@ -139,6 +139,12 @@ describe("PluginTester: restarts of workloads that are older than a mutator", ()
     "changes a StatefulSet with OnDelete": [always, creates(build("StatefulSet", onDelete))],
     "changes a DaemonSet with OnDelete": [always, creates(build("DaemonSet", onDelete))],
     "changes a paused Deployment": [always, creates(build("Deployment", { paused: true }))],
+    "pauses the Deployment itself": [(object) => annotate(object) && (object.spec.paused = true), creates(deployment)],
+    "changes a Deployment without Pods": [always, creates(build("Deployment", { replicas: 0 }))],
+    "changes a StatefulSet whose partition keeps all Pods": [
+      always,
+      creates(build("StatefulSet", { replicas: 2, updateStrategy: { rollingUpdate: { partition: 2 } } })),
+    ],
     "restarts a workload when the case asks for it": [
       (object) => object.metadata.annotations?.restart && annotate(object, object.metadata.annotations.restart),
       updates(deployment, build("Deployment", {}, { annotations: { restart: "1" } })),
