@@ -1,4 +1,4 @@
-import { definePlugin, hasChanged } from "@gatewright/core";
+import { definePlugin, hasChanged, parseQuantity } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -108,6 +108,56 @@ describe("PluginTester: a field that is removed, and then set again", () => {
     });
     expect(message).to.include("Deny the removal of spec.backup, too.");
   });
+});
+
+describe("PluginTester: a PersistentVolumeClaim that grows", () => {
+  const claim = (storage: string, storageClassName = "fast") =>
+    manifest("v1", "PersistentVolumeClaim", {
+      spec: { storageClassName, accessModes: ["ReadWriteOnce"], resources: { requests: { storage } } },
+    });
+  const getSize = ({ spec }: Any) => parseQuantity(spec.resources?.requests?.storage) ?? 0;
+  const isLarge = ({ object }: Any) => getSize(object) > 10 * 2 ** 30;
+  const test = (operations: string[], isBad: (request: Any) => unknown, allowed: object, forbidden: object) =>
+    runTester(validator({ "v1/persistentvolumeclaims": operations }, isBad), {
+      allows: [creates(allowed)],
+      denies: denied(creates(forbidden)),
+    });
+
+  it("gets a note, but no failure, if only new claims are limited", async () => {
+    const { failure, notes } = await test(["CREATE"], isLarge, claim("5Gi"), claim("50Gi"));
+    expect(failure).to.equal("");
+    expect(notes)
+      .to.include('{"spec":{"resources":{"requests":{"storage":"50Gi"}}}}')
+      .and.include("once the claim is bound, if its StorageClass has allowVolumeExpansion")
+      .and.include('Add "UPDATE" to on["v1/persistentvolumeclaims"]');
+  });
+
+  const silent: Record<string, Parameters<typeof test>> = {
+    "updates are limited too": [
+      WRITES,
+      (request) => hasChanged(request, getSize) && isLarge(request),
+      claim("5Gi"),
+      claim("50Gi"),
+    ],
+    "the rule is a minimum, because claims can't shrink": [
+      ["CREATE"],
+      (request) => !isLarge(request),
+      claim("50Gi"),
+      claim("5Gi"),
+    ],
+    "the size isn't what the rule denies": [
+      ["CREATE"],
+      ({ object }) => object.spec.storageClassName === "local",
+      claim("5Gi"),
+      claim("50Gi", "local"),
+    ],
+  };
+  for (const [name, args] of Object.entries(silent)) {
+    it(`gets no note if ${name}`, async () => {
+      const { failure, notes } = await test(...args);
+      expect(failure + notes).not.to.include("spec.resources");
+    });
+  }
 });
 
 describe("PluginTester: an object that is being deleted", () => {

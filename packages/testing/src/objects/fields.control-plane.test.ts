@@ -7,6 +7,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { container, SAMPLES } from "../../test/sample-objects.ts";
 import { inferResource } from "../admission/resources.ts";
+import { waitUntil } from "../binaries/wait-until.ts";
 import { REJECTED_FIELDS } from "../bypasses/containers.ts";
 import type { ControlPlane } from "../control-plane/control-plane.ts";
 import { startControlPlane } from "../control-plane/start-control-plane.ts";
@@ -116,6 +117,23 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
       const isStable = (field: string) => field !== "restartPolicy" && field !== "resizePolicy";
       expect(actual.filter(isStable), list).to.have.members(rejected.filter(isStable));
     }
+  });
+
+  it("can grow a bound claim whose StorageClass allows that, but not shrink it", async () => {
+    const storageClass = { metadata: { name: "expandable" }, provisioner: "example.com/a", allowVolumeExpansion: true };
+    await plane.request("/apis/storage.k8s.io/v1/storageclasses", { body: storageClass });
+    const collection = "/api/v1/namespaces/default/persistentvolumeclaims";
+    const toResources = (storage: string) => ({ requests: { storage } });
+    const spec = { storageClassName: "expandable", accessModes: ["ReadWriteOnce"], resources: toResources("5Gi") };
+    await plane.request(collection, { body: { metadata: { name: "data" }, spec } });
+    const patch = async (body: object, ...flags: string[]) =>
+      (await plane.kubectl(["patch", "pvc/data", "--type=merge", "-p", JSON.stringify(body), ...flags])).exitCode === 0;
+    const resize = (size: string) => patch({ spec: { resources: toResources(size) } }, "--dry-run=server");
+    expect(await resize("50Gi"), "unbound").to.equal(false);
+    await patch({ status: { phase: "Bound", capacity: { storage: "5Gi" } } }, "--subresource=status");
+    // The API server finds the StorageClass in a cache.
+    await waitUntil(() => resize("50Gi"), { what: "the growth" });
+    expect(await resize("1Gi"), "shrinking").to.equal(false);
   });
 
   it("marks an object without a field as valid only if the API server accepts it", async () => {
