@@ -139,6 +139,13 @@ describe("PluginTester: a PersistentVolumeClaim that grows", () => {
       claim("5Gi"),
       claim("50Gi"),
     ],
+    "the plugin checks only the updates of bound claims": [
+      WRITES,
+      ({ object, oldObject: old }) =>
+        (!old || (old.status?.phase === "Bound" && old.status.capacity && old.spec.volumeName)) && isLarge({ object }),
+      claim("5Gi"),
+      claim("50Gi"),
+    ],
     "the rule is a minimum, because claims can't shrink": [
       ["CREATE"],
       (request) => !isLarge(request),
