@@ -158,6 +158,7 @@ describe("PluginTester: a PersistentVolumeClaim that grows", () => {
       claim("5Gi"),
       claim("50Gi", "local"),
     ],
+    "the claim has no StorageClass, and so can't grow": [["CREATE"], isLarge, claim("5Gi", ""), claim("50Gi", "")],
   };
   for (const [name, args] of Object.entries(silent)) {
     it(`gets no note if ${name}`, async () => {
@@ -165,6 +166,17 @@ describe("PluginTester: a PersistentVolumeClaim that grows", () => {
       expect(failure + notes).not.to.include("spec.resources");
     });
   }
+
+  it("gets no note if a denied update depends on the claim's status", async () => {
+    const grows = (phase: string) =>
+      updates({ ...claim("5Gi"), status: { phase } }, { ...claim("6Gi"), status: { phase } });
+    const isBad = (request: Any) => hasChanged(request, getSize) && request.oldObject.status?.phase !== "Bound";
+    const { failure, notes } = await runTester(validator({ "v1/persistentvolumeclaims": ["UPDATE"] }, isBad), {
+      allows: [grows("Bound")],
+      denies: denied(grows("Pending")),
+    });
+    expect(failure + notes).to.equal("");
+  });
 });
 
 describe("PluginTester: an object that is being deleted", () => {
