@@ -28,7 +28,7 @@ describe("findUnservedVersions(webhooks, connection)", () => {
         "the webhook a.example.com selects example.com/widgets in v1, but the cluster serves only v2. " +
           "A hook isn't called once its version is removed: add a served version to `on`",
       ],
-      isComplete: true,
+      failures: [],
     });
   });
 
@@ -51,7 +51,7 @@ describe("findUnservedVersions(webhooks, connection)", () => {
     "built-in resources": [toRule("/v1/pods"), toRule("apps/v1/deployments")],
   })) {
     it(`does not warn about ${what}`, async () => {
-      expect(await check(rules)).to.deep.equal({ warnings: [], isComplete: true });
+      expect(await check(rules)).to.deep.equal({ warnings: [], failures: [] });
     });
   }
 
@@ -59,8 +59,8 @@ describe("findUnservedVersions(webhooks, connection)", () => {
     const listResources = (apiVersion: string) =>
       apiVersion.startsWith("metrics.") ? Promise.reject(new Error("503")) : cluster.listResources(apiVersion);
     const rules = [toRule("metrics.example.com/v1/samples"), v1];
-    const { warnings, isComplete } = await check(rules, { ...cluster, listResources });
+    const { warnings, failures } = await check(rules, { ...cluster, listResources });
     expect(warnings).to.have.lengthOf(1);
-    expect(isComplete).to.equal(false);
+    expect(failures).to.deep.equal(["503"]);
   });
 });

@@ -47,7 +47,7 @@ describe("gatewright status for a webhook that selects one version of a custom r
       { what: "the rows", timeoutMs: 60_000 },
     );
 
-  it("does not warn about a missing CRD, or an aggregated API that is down", async () => {
+  it("does not warn about a missing CRD, and says that it can't check an aggregated API that is down", async () => {
     const service = { name: "missing", namespace: "default" };
     const priorities = { groupPriorityMinimum: 100, versionPriority: 100 };
     const spec = { group: "down.example.com", version: "v1", service, insecureSkipTLSVerify: true, ...priorities };
@@ -55,6 +55,8 @@ describe("gatewright status for a webhook that selects one version of a custom r
     await plane.request("/apis/apiregistration.k8s.io/v1/apiservices", { body });
     const isDown = async () => (await plane.request("/apis/down.example.com/v1")).status === 503;
     await waitUntil(isDown, { what: "the aggregated API" });
+    await expectProblems(/^API versions: unknown: .*down\.example\.com.*$/);
+    await plane.request("/apis/apiregistration.k8s.io/v1/apiservices/v1.down.example.com", { method: "DELETE" });
     await expectProblems(/^$/);
   });
 
