@@ -64,6 +64,9 @@ export function assertReviewable({ group, resource }: Pick<Resource, "group" | "
   }
   const exclusion = EXCLUSIONS.get(`${group}/${resource}`) ?? EXCLUSIONS.get(group);
   if (exclusion === undefined) return;
+  if (exclusion === "reviews") {
+    throw new Error(`as of Kubernetes 1.37, the API server sends ${resource} to no webhook: choose another resource`);
+  }
   throw new Error(
     `webhooks don't receive ${resource} by default, because an outage of the webhook could stop the cluster: ` +
       `choose another resource. To review ${resource} later, give them a webhook of their own with ` +

@@ -6,7 +6,15 @@ import { after, afterEach, before, describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
 import { DEPLOYMENTS, untilCurrent } from "../../test/installation.ts";
 import { NAMESPACE, type RealInstallation, startRealInstallation } from "../../test/real-installation.ts";
-import { readRegistered, type TestRegistration, untilRegistered } from "../../test/registering.ts";
+import {
+  issueCertificate,
+  readRegistered,
+  startTestRegistration,
+  type TestRegistration,
+  untilRegistered,
+} from "../../test/registering.ts";
+import { connectCluster } from "../client/connect-cluster.ts";
+import { removeConfigurations } from "./write-configurations.ts";
 
 const PATH = "/apis/admissionregistration.k8s.io/v1";
 /** Longer than a cache counts as current without its watch. */
@@ -68,6 +76,38 @@ describe("startRegistration(options, context), on a real API server, while no we
     await untilCurrent(server);
     const loud = server.lines.filter((line) => /^(?:warn|error)/.test(line));
     expect(loud).to.deep.equal([]);
+  });
+
+  it("logs each warning of the API server once, although every write repeats it", async () => {
+    await cluster.install();
+    // Kubernetes 1.36 warns only about this suffix. Its successor also warns about rules on reviews.
+    const name = "hooks.static.k8s.io";
+    const connection = await connectCluster({ kubeconfig: cluster.plane.kubeconfig });
+    const apply = mock.method(connection, "apply");
+    server = await startTestRegistration({
+      name,
+      connection,
+      certificate: await issueCertificate("127.0.0.1"),
+      endpoints: [endpoint("a.example.com", "mutate"), endpoint("a.example.com", "validate")],
+      url: "https://127.0.0.1:9",
+      deployment: { name: "gatewright", namespace: NAMESPACE },
+      checkMs: 50,
+    });
+    try {
+      await waitUntil(() => apply.mock.callCount() > 10, { what: "several writes" });
+      const warnings = server.lines.filter((line) => line.startsWith("warn: the API server warns"));
+      expect(warnings).to.have.lengthOf(2);
+      for (const [index, phase] of ["Mutating", "Validating"].entries()) {
+        const { warning } = JSON.parse(/\{.*/.exec(warnings[index] ?? "")?.[0] ?? "");
+        expect(warning).to.match(
+          RegExp(`^${phase}WebhookConfiguration ${name}: metadata.name: .* "\\.static\\.k8s\\.io" `),
+        );
+      }
+    } finally {
+      await server.registration.close();
+      await removeConfigurations(connection, name, undefined);
+      await connection.close();
+    }
   });
 
   it("changes the order of the registered webhooks to the configured order", async () => {

@@ -2,6 +2,8 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, open, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { createServer, request } from "node:https";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -12,6 +14,7 @@ import { pluginModule, useConfigFolders } from "@gatewright/test-helpers/config-
 import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
+import { createAuthority } from "../../../../packages/core/test/test-authority.ts";
 import { CRD_NAME, GROUP, widget, widgetCrd } from "../../../../packages/core/test/widgets.ts";
 
 const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
@@ -286,6 +289,32 @@ describe("gatewright dev", () => {
       expect(await createPod(cluster)).to.match(/denied the request: version 0$/);
       await cluster.close();
       await interrupt(child);
+    });
+
+    it("prints the API server's warnings about its webhook configurations", async () => {
+      // Kubernetes 1.36 has no warning that `dev` can cause, so a proxy adds one.
+      const proxy = createServer(await (await createAuthority()).issue(), (incoming, outgoing) => {
+        const { method, url = "", headers } = incoming;
+        const forwarded = request(plane.url + url, { method, headers, ca: plane.ca }, (response) => {
+          if (url.includes("webhookconfigurations")) outgoing.setHeader("warning", '299 - "a rule has no effect"');
+          response.pipe(outgoing.writeHead(response.statusCode ?? 500, response.headers));
+        });
+        incoming.pipe(forwarded.on("error", () => outgoing.destroy()));
+      });
+      await once(proxy.listen(0, "127.0.0.1"), "listening");
+      try {
+        const test = `https://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+        const kubeconfig = createKubeconfig("test", { test }, plane.token("admin"));
+        const { child, waitForOutput, getOutput } = spawnDev(
+          await createFolder({ ...files, "all.yaml": kubeconfig }),
+          options,
+        );
+        await waitForOutput("Inspector: ");
+        await interrupt(child);
+        expect(getOutput()).to.match(/^! ValidatingWebhookConfiguration \S+: a rule has no effect$/m);
+      } finally {
+        proxy.close().closeAllConnections();
+      }
     });
 
     it("lets the installed server delete tenancy's RoleBindings, but still reviews other accounts", async () => {

@@ -194,6 +194,21 @@ describe("gatewright register and unregister, with a real API server", () => {
     expect(terminal.out()).to.include("ValidatingWebhookConfiguration gatewright deleted\n");
   });
 
+  it("prints each warning of the API server about the webhook configurations once", async () => {
+    // Kubernetes 1.36 warns only about this suffix. Its successor also warns about rules on reviews.
+    const name = "hooks.static.k8s.io";
+    await folder.write("gatewright.yaml", FILE.replace("settleSeconds", `name: ${name}, settleSeconds`));
+    // The second run changes nothing.
+    for (let round = 0; round < 2; round++) {
+      const { code, err } = await run("register", "--no-wait", ...kubeconfigArgs());
+      expect(code, err).to.equal(0);
+      expect(err.match(/^warning: .*: metadata\.name/gm), err).to.deep.equal(
+        KINDS.map((kind) => `warning: ${kind} ${name}: metadata.name`),
+      );
+    }
+    expect((await run("unregister", ...kubeconfigArgs())).code).to.equal(0);
+  });
+
   it("exits with 2 if the given configuration file is missing", async () => {
     const missing = await run("unregister", "-c", "none.yaml", ...kubeconfigArgs());
     expect(missing.code).to.equal(2);
