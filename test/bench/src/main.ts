@@ -1,16 +1,16 @@
 /** Runs the benchmarks. `npm run bench -- --help` shows the options. */
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
 import { dirname, join, parse, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { benchApiServer } from "./api-server.ts";
 import { createCertificate } from "./certificate.ts";
-import { benchEveryday } from "./cpu/everyday.ts";
+import { benchEveryday, type EverydayResults } from "./cpu/everyday.ts";
 import { benchCpu, benchFeatures } from "./cpu/sections.ts";
 import { benchExampleServer } from "./example-server.ts";
 import { buildCommit, REPOSITORY } from "./other-checkout.ts";
 import { installPeers } from "./peers/install.ts";
-import { benchPeers, createControllerRuntimeVariant } from "./peers/peers.ts";
+import { benchPeers, createControllerRuntimeVariant, drawComparison, type PeerResults } from "./peers/peers.ts";
 import { benchPromises } from "./promises.ts";
 import { cores } from "./server-process.ts";
 import { benchStartup } from "./start.ts";
@@ -37,13 +37,20 @@ const SECTIONS = {
 
 type Section = keyof typeof SECTIONS;
 
+/** The results of the two sections that the chart shows. */
+interface ChartResults {
+  peers?: PeerResults;
+  everyday?: EverydayResults;
+}
+
 const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${name.padEnd(18)}${description}`);
 
 const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--rounds N] [--seconds N] [--out FILE]
 
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
   --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, recovery and example
-  --peers           adds the peers section, which requires Go, and draws docs/benchmark.svg (or an SVG next to --out)
+  --peers           adds the peers section, which requires Go. Together with the everyday section, it draws
+                    docs/benchmark.svg (or an SVG next to --out)
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
   --rounds N        measured rounds; new processes are warmed up after every three (default 6)
   --seconds N       approximate seconds of load in each round (default 4)
@@ -86,28 +93,49 @@ async function bench(rounds: number, seconds: number): Promise<void> {
   // A failed installation should stop the run before it overwrites any results.
   if (selected.includes("peers")) installPeers(log);
   const outputFile = getOutputFile();
+  // Only --soak measures this table, so keep the published one.
+  const soakTable = outputFile === RESULTS_FILE ? /\n### Soak.*/s.exec(readFileSync(outputFile, "utf8"))?.[0] : "";
   const folder = mkdtempSync(join(tmpdir(), "gatewright-bench-"));
   try {
-    const runners = createRunners(folder, rounds, seconds);
+    const charted: ChartResults = {};
+    const runners = createRunners(folder, rounds, seconds, charted);
     mkdirSync(dirname(outputFile), { recursive: true });
-    writeFileSync(outputFile, formatHeading(rounds));
-    // Write each section right away, so that a later failure doesn't lose it.
-    for (const section of selected) appendFileSync(outputFile, `\n${await runners[section]()}`);
+    let markdown = formatHeading(rounds);
+    for (const section of selected) {
+      markdown += `\n${await runners[section]()}`;
+      // Write each section right away, so that a later failure doesn't lose it.
+      writeFileSync(outputFile, markdown + (soakTable ?? ""));
+    }
     log(`written to ${outputFile}`);
+    if (values.peers && charted.peers && charted.everyday) {
+      writeFileSync(getChartFile(), drawComparison(charted.peers, charted.everyday));
+      log(`chart written to ${getChartFile()}`);
+    }
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function createRunners(folder: string, rounds: number, seconds: number): Record<Section, () => Promise<string>> {
+function createRunners(
+  folder: string,
+  rounds: number,
+  seconds: number,
+  charted: ChartResults,
+): Record<Section, () => Promise<string>> {
   const certificate = createCertificate(folder);
   const other = values.against === undefined ? undefined : buildCommit(values.against);
   const options = { certificate, rounds, seconds, warmUp: values["warm-up"], log };
   return {
     startup: () => benchStartup(other, certificate, rounds * 2, log),
     cpu: () => benchCpu(other, options),
-    peers: () => benchPeers(folder, getChartFile(), options),
-    everyday: () => benchEveryday(other, values.peers ? [createControllerRuntimeVariant()] : [], options),
+    async peers() {
+      charted.peers = await benchPeers(folder, options);
+      return charted.peers.markdown;
+    },
+    async everyday() {
+      charted.everyday = await benchEveryday(other, values.peers ? [createControllerRuntimeVariant()] : [], options);
+      return charted.everyday.markdown;
+    },
     features: () => benchFeatures(options),
     waiting: () => benchWaitingPlugin(certificate, { rounds, seconds }, log),
     recovery: () => benchRecovery(other, certificate, log),

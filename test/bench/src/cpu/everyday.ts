@@ -33,6 +33,12 @@ interface Target {
   readonly milliseconds: number[];
 }
 
+export interface EverydayResults {
+  readonly markdown: string;
+  /** Returns the CPU time per review in each round, in milliseconds. Empty for a server that wasn't measured. */
+  getMilliseconds(caseTitle: string, serverName: string): readonly number[];
+}
+
 const CASES: readonly Case[] = [
   { title: "Mutate", scenario: oneMutator, body: SMALL_REVIEW },
   { title: "Validate", scenario: oneValidator, body: SMALL_REVIEW },
@@ -45,12 +51,12 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** Compares Gatewright with another commit, the peers and a bare server. Returns a Markdown table. */
+/** Compares Gatewright with another commit, the peers and a bare server. */
 export async function benchEveryday(
   other: OtherCheckout | undefined,
   peers: readonly Variant[],
   options: MeasureOptions,
-): Promise<string> {
+): Promise<EverydayResults> {
   const gatewright = createGatewrightVariant();
   const older = other && createGatewrightVariant(`Gatewright at ${other.name}`, { checkout: other.folder });
   const variants = [gatewright, ...(older ? [older] : []), ...peers, createBareVariant()];
@@ -62,8 +68,9 @@ export async function benchEveryday(
     // Alternate the order, so that no server always follows the same one.
     await measureRound(round % 2 === 0 ? targets.toReversed() : targets, round, options);
   }
-  const getSamples = (testCase: Case, variant: Variant) =>
-    targets.find((target) => target.testCase === testCase && target.variant === variant)?.milliseconds ?? [];
+  const getMilliseconds = (title: string, name: string) =>
+    targets.find(({ testCase, variant }) => testCase.title === title && variant.name === name)?.milliseconds ?? [];
+  const getSamples = ({ title }: Case, { name }: Variant) => getMilliseconds(title, name);
   const getRatios = (testCase: Case, variant: Variant) =>
     getSamples(testCase, gatewright).map((sample, round) => sample / (getSamples(testCase, variant)[round] as number));
   const rows = [
@@ -81,7 +88,8 @@ export async function benchEveryday(
   const header = ["Server", ...CASES.map(({ title }) => `${title}: CPU time per review (ms)`)];
   const note = `Each round starts new processes, and sends each ${options.seconds * DURATION_FACTOR} s of 4 KB reviews. The CPU time includes that between
 reviews. Only Gatewright logs denials, and the bare server allows everything.\n`;
-  return `${formatTable("Ten reviews a second, from a cold start", header, rows)}\n${note}`;
+  const markdown = `${formatTable("Ten reviews a second, from a cold start", header, rows)}\n${note}`;
+  return { markdown, getMilliseconds };
 }
 
 /** Starts all servers, which then take turns. Adds a sample to each target. */

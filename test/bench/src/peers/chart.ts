@@ -1,8 +1,15 @@
 /** A bar chart with one value per server. */
 export interface Panel {
   readonly title: string;
-  readonly values: readonly number[];
+  /** `undefined` for a server that wasn't measured. */
+  readonly values: readonly (number | undefined)[];
   format(value: number): string;
+}
+
+/** Panels that were measured under the same load. */
+export interface Row {
+  readonly load: string;
+  readonly panels: readonly Panel[];
 }
 
 const MARGIN = 16;
@@ -23,8 +30,8 @@ const STYLE = `
 `;
 
 /** Draws rows of panels as SVG, highlighting the first server. */
-export function drawChart(names: readonly string[], rows: readonly Panel[][]): string {
-  const width = 2 * MARGIN + NAMES_WIDTH + PANEL_WIDTH * Math.max(...rows.map((panels) => panels.length));
+export function drawChart(names: readonly string[], rows: readonly Row[]): string {
+  const width = 2 * MARGIN + NAMES_WIDTH + PANEL_WIDTH * Math.max(...rows.map(({ panels }) => panels.length));
   const height = 3 * MARGIN + PANEL_HEIGHT * rows.length;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ` +
@@ -32,23 +39,27 @@ export function drawChart(names: readonly string[], rows: readonly Panel[][]): s
     `<title>CPU time and peak memory of ${names.join(", ")}</title>`,
     `<style>${STYLE}</style>`,
     `<rect class="background" width="${width}" height="${height}" rx="6"/>`,
-    ...rows.map((panels, index) => translate(MARGIN, 2 * MARGIN + index * PANEL_HEIGHT, drawRow(names, panels))),
+    ...rows.map((row, index) => translate(MARGIN, 2 * MARGIN + index * PANEL_HEIGHT, drawRow(names, row))),
     `<text x="${MARGIN}" y="${height - MARGIN}" opacity="0.75">${CAPTION}</text>`,
     "</svg>\n",
   ].join("\n");
 }
 
-function drawRow(names: readonly string[], panels: readonly Panel[]): string[] {
+function drawRow(names: readonly string[], { load, panels }: Row): string[] {
   return [
+    `<text font-weight="600">${load}</text>`,
     ...names.map((name, index) => `<text y="${(index + 1) * LINE_HEIGHT}">${name}</text>`),
     ...panels.map((panel, index) => translate(NAMES_WIDTH + index * PANEL_WIDTH, 0, drawPanel(panel))),
   ];
 }
 
 function drawPanel({ title, values, format }: Panel): string[] {
+  const largest = Math.max(...values.map((value) => value ?? 0));
   const bars = values.map((value, index) => {
-    const width = ((value / Math.max(...values)) * MAX_BAR_WIDTH).toFixed(1);
-    return translate(0, (index + 1) * LINE_HEIGHT, [
+    const y = (index + 1) * LINE_HEIGHT;
+    if (value === undefined) return `<text y="${y}" opacity="0.75">not measured</text>`;
+    const width = ((value / largest) * MAX_BAR_WIDTH).toFixed(1);
+    return translate(0, y, [
       `<rect y="-12" width="${width}" height="15" fill="${index === 0 ? "#2f81f7" : "#848d97"}"/>`,
       `<text x="${width}" dx="6">${format(value)}</text>`,
     ]);

@@ -1,5 +1,6 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { EverydayResults } from "../cpu/everyday.ts";
 import { type MeasureOptions, measure, type Result } from "../cpu/measure.ts";
 import { formatResults } from "../cpu/report.ts";
 import { oneMutator, oneValidator } from "../cpu/scenarios.ts";
@@ -16,21 +17,42 @@ settings, and none logs each request: Pepr runs with \`LOG_LEVEL=warn\` instead 
 controller-runtime uses a typed defaulter and validator, without a manager.
 `;
 
-/** Compares Gatewright with the installed peers, and writes the chart. Returns Markdown tables. */
-export async function benchPeers(tempFolder: string, chartFile: string, options: MeasureOptions): Promise<string> {
+export interface PeerResults {
+  readonly markdown: string;
+  readonly validate: readonly Result[];
+  readonly mutate: readonly Result[];
+}
+
+/** Compares Gatewright with the installed peers, under full load. */
+export async function benchPeers(tempFolder: string, options: MeasureOptions): Promise<PeerResults> {
   const kubeconfig = join(tempFolder, "pepr-kubeconfig");
   using _store = await startPeprStore(kubeconfig);
   const variants = [createGatewrightVariant(), createControllerRuntimeVariant(), createPeprVariant(kubeconfig)];
   const validate = await measure(oneValidator, variants, options);
   const mutate = await measure(oneMutator, variants, options);
-  const names = variants.map(({ name }) => name);
-  writeFileSync(chartFile, drawChart(names, [toPanels("Validate", validate), toPanels("Mutate", mutate)]));
-  options.log(`chart written to ${chartFile}`);
-  return [
+  const markdown = [
     formatResults("Comparison with other frameworks: one validator", validate),
     formatResults("Comparison with other frameworks: one mutator", mutate),
     NOTE,
   ].join("\n");
+  return { markdown, validate, mutate };
+}
+
+/** Draws the README's chart as SVG. Both results must be from the same run. */
+export function drawComparison({ validate, mutate }: PeerResults, everyday: EverydayResults): string {
+  const names = validate.map(({ variant }) => variant.name);
+  const everydayPanels = ["Validate", "Mutate"].map((phase) => ({
+    title: `${phase} 4 KB: CPU time`,
+    values: names
+      .map((name) => everyday.getMilliseconds(phase, name))
+      .map((samples) => (samples.length === 0 ? undefined : median(samples))),
+    format: formatMilliseconds,
+  }));
+  return drawChart(names, [
+    { load: "Ten reviews a second", panels: everydayPanels },
+    { load: "Full load", panels: toPanels("Validate", validate) },
+    { load: "Full load", panels: toPanels("Mutate", mutate) },
+  ]);
 }
 
 export function createControllerRuntimeVariant(): Variant {
@@ -83,7 +105,7 @@ function toPanels(phase: string, results: readonly Result[]): Panel[] {
   const cpuPanels = reviewSizes.map(({ name }) => ({
     title: `${phase} ${name}: CPU time`,
     values: results.map(({ microseconds }) => median(microseconds[name] ?? []) / 1_000),
-    format: (value: number) => `${value.toFixed(value < 1 ? 2 : 1)} ms`,
+    format: formatMilliseconds,
   }));
   const memoryPanel = {
     title: `${phase}: peak memory`,
@@ -91,4 +113,8 @@ function toPanels(phase: string, results: readonly Result[]): Panel[] {
     format: (value: number) => `${value.toFixed(0)} MB`,
   };
   return [...cpuPanels, memoryPanel];
+}
+
+function formatMilliseconds(value: number): string {
+  return `${value.toFixed(value < 1 ? 2 : 1)} ms`;
 }
