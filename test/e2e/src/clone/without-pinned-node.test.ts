@@ -89,14 +89,13 @@ describe("a clone that can't download the pinned Node.js", () => {
       );
       expect({ ...dependencies, ...devDependencies, ...optionalDependencies }).not.to.have.property("node");
       expect(await machine.sh("cd ../my-webhook && npm test")).to.match(/ pass [1-9]/);
-      const [command] = /(?<=`)npx [^`]*node main\.ts[^`]*/.exec(machine.read("README.md")) ?? [];
       const output = await machine.sh(
-        `cd ../my-webhook && echo 'console.log(process.version)' > main.ts && ${command}`,
+        `cd ../my-webhook && echo 'console.log(process.version)' > main.ts && npx -c 'node main.ts'`,
       );
       expect(output).to.include(`v${nodeVersions.oldest}.`);
     });
 
-    // The `node-versions` group runs the rest of `npm test` on this version.
+    // `test:node-versions` runs the rest of `npm test` on this version.
     it("can load the tests of the README and of the scripts", async () => {
       await machine.sh("npx mocha --dry-run 'test/e2e/src/readme/*.test.ts' 'scripts/**/*.test.ts'");
     });
