@@ -1,4 +1,4 @@
-import { connectCluster } from "@gatewright/kubernetes";
+import { connectCluster } from "@gatewright/server";
 import type { Arguments } from "./arguments.ts";
 
 /** Not the context's namespace, which could be that of an installation. */

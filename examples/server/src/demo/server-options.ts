@@ -1,6 +1,6 @@
 import type { ServerOptions } from "@gatewright/core";
 import { withInspector } from "@gatewright/inspector";
-import { connectCluster } from "@gatewright/kubernetes";
+import { connectCluster } from "@gatewright/server";
 import { defineWebhooks } from "../webhooks.ts";
 import type { Demo } from "./demo.ts";
 import { probePort } from "./ports.ts";
