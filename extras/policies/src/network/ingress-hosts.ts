@@ -8,7 +8,7 @@ const MAX_RULES = 1_000;
 
 export default definePlugin({
   name: "ingress-hosts",
-  description: "Each host belongs to the Ingresses of one namespace",
+  description: "Denies an Ingress that claims a host already used by an Ingress in another namespace",
   config: {
     type: "object",
     additionalProperties: false,

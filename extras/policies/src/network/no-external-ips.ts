@@ -29,7 +29,7 @@ function parseRanges(ranges: readonly string[]): {
 
 export default definePlugin({
   name: "no-external-ips",
-  description: "Services cannot take over the traffic to other IP addresses (CVE-2020-8554)",
+  description: "Denies addresses in a Service's spec.externalIPs, unless you allow them (CVE-2020-8554)",
   config: {
     type: "object",
     additionalProperties: false,

@@ -12,7 +12,7 @@ function countForbiddenNodePorts({ spec }: Service, { allowLoadBalancers }: { al
 
 export default definePlugin({
   name: "no-node-ports",
-  description: "Services cannot open node ports",
+  description: "Denies NodePort Services, but by default allows node ports for load balancers",
   config: {
     type: "object",
     additionalProperties: false,

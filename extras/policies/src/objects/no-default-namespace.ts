@@ -17,7 +17,7 @@ const HELM_HOOK = /\b(?:pre|post)-(?:upgrade|rollback|delete)\b/;
 
 export default definePlugin({
   name: "no-default-namespace",
-  description: "Users cannot create objects in the default namespace",
+  description: "Prevents accidental creation of objects in the default namespace",
   validate: {
     on: { "*/*/*": ["CREATE"] },
     scope: "Namespaced",

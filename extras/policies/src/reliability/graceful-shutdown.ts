@@ -19,7 +19,7 @@ function getSleepSeconds({ lifecycle }: Container): number {
 
 export default definePlugin({
   name: "graceful-shutdown",
-  description: "Containers keep serving until load balancers notice that their Pod is terminating",
+  description: "Adds a fixed preStop sleep to containers, to give load balancers time to stop sending traffic",
   config: {
     type: "object",
     additionalProperties: false,

@@ -16,7 +16,7 @@ function getSurge(object: DeepReadonly<KubernetesObject> | null): { value: numbe
 
 export default definePlugin({
   name: "replica-quota",
-  description: "Workloads and their autoscalers stay within a replica limit",
+  description: "Denies setting the replicas of a workload or an autoscaler above a limit",
   config: {
     type: "object",
     additionalProperties: false,
