@@ -58,7 +58,7 @@ export async function readBuiltinPolicies(): Promise<BuiltinPolicy[]> {
 export async function readCatalog(): Promise<Entry[]> {
   return (await readBuiltinPolicies()).map(({ name, plugin, example }) => {
     // The default is for run-as-nonroot, whose definition has no description.
-    const { description = "Pods run as a user other than root", config } = plugin().definition;
+    const { description = "Pods default to a non-root user", config } = plugin().definition;
     const policies = { [name]: toConfigTexts(example.config) };
     return {
       name,

@@ -32,7 +32,7 @@ export interface OwnedNamespace {
 export type Ownership =
   | OwnedNamespace
   | { readonly state: "unowned" }
-  /** Only administrators can write in the namespace. */
+  /** Only administrators and controllers can write in the namespace. */
   | { readonly state: "closed"; readonly why: string };
 
 export type NamespaceObject = DeepReadonly<Pick<KubernetesObject, "metadata">>;
