@@ -26,7 +26,7 @@ interface DenialEvent extends KubernetesObject {
 }
 
 /**
- * Creates a layer that writes a Kubernetes Event about each denied request. The Event belongs to the denied object, or
+ * Creates a layer that writes Kubernetes Events about denied requests. An Event belongs to the denied object, or
  * to the workload whose Pods are denied. Equal denials share one Event, which is updated every ten minutes at most.
  */
 export function recordDenials(
