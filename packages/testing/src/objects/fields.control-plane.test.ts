@@ -5,6 +5,7 @@ import { isEqualData } from "@gatewright/core/k8s";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
+import { FIXED_JOB_CHANGES, JOB_STATES, job, SUSPENDED_JOB_CHANGES } from "../../test/jobs.ts";
 import { container, SAMPLES } from "../../test/sample-objects.ts";
 import { inferResource } from "../admission/resources.ts";
 import { waitUntil } from "../binaries/wait-until.ts";
@@ -15,8 +16,16 @@ import { applyChanges, type Change, formatPath, getAt, setAt } from "./changes.t
 import { toCollectionPath, toUpdateCommand } from "./commands.ts";
 import { FIELDS, type Writer } from "./fields.ts";
 import { listOmissions } from "./omissions.ts";
+import { isValidUpdate } from "./validation.ts";
 
 const WRITERS: readonly Writer[] = ["update", "scale", "resize", "ephemeralcontainers", "status", "finalize"];
+
+/** The minor version of Kubernetes since which `resize` can change each field. */
+const RESIZABLE_SINCE: Readonly<Record<string, number>> = {
+  "spec.containers.*.resources": 33,
+  "spec.initContainers.*.resources": 36,
+  "spec.resources": 36,
+};
 
 const toPath = (fieldPath: string) => fieldPath.split(".").map((key) => (key === "*" ? 0 : key));
 
@@ -35,6 +44,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
   let plane: ControlPlane;
   let bin: string;
   const read = async (url: string) => JSON.parse((await plane.request(url)).text) as AdmissionObject;
+  const getMinorVersion = () => Number(plane.version.split(".")[1]);
   const tryCreate = (object: AdmissionObject) =>
     plane.request(`${locate(object).collection}?dryRun=All`, { body: setAt(object, ["metadata", "name"], "other") });
 
@@ -54,6 +64,16 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
     }
   });
   after(() => plane?.stop());
+
+  function runCommand(command: string): void {
+    const env = {
+      ...process.env,
+      PATH: bin + delimiter + process.env["PATH"],
+      KUBECONFIG: plane.kubeconfig,
+      HOME: plane.dir,
+    };
+    execFileSync("bash", ["-c", command], { env });
+  }
 
   /** Returns whether a dry run through a writer changes the first of the fields. */
   async function canChange(object: AdmissionObject, changes: Change[], writer: Writer): Promise<boolean> {
@@ -76,7 +96,6 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
       const candidates = WRITERS.filter((writer) =>
         ["update", ...(known?.subresources ?? ["status"])].includes(writer),
       );
-      const hasResize = Number(plane.version.split(".")[1]) >= 33;
       const actual: Record<string, Writer[]> = {};
       const expected: typeof actual = {};
       for (const [fieldPath, writers] of Object.entries({ ...FIELDS["*"], ...writersByPath })) {
@@ -91,11 +110,67 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
         const possible: Writer[] = [];
         for (const writer of candidates) if (await canChange(object, changed, writer)) possible.push(writer);
         actual[fieldPath] = possible;
+        const hasResize = getMinorVersion() >= (RESIZABLE_SINCE[fieldPath] ?? 0);
         expected[fieldPath] = writers.filter((writer) => hasResize || writer !== "resize");
       }
       expect(actual).to.deep.equal(expected);
     });
   }
+
+  // `suspended-jobs.test.ts` expects the same of the tester.
+  for (const [index, { name, suspend, status, isMutable }] of JOB_STATES.entries()) {
+    it(`knows which fields of the template can change in a Job that ${name}`, async function () {
+      if (getMinorVersion() < 36) this.skip();
+      const { collection } = locate(job());
+      const url = `${collection}/job-${index}`;
+      await plane.request(collection, { body: setAt(job({ suspend }), ["metadata", "name"], `job-${index}`) });
+      const written = await plane.request(`${url}/status`, { method: "PUT", body: { ...(await read(url)), status } });
+      expect(written.status, written.text).to.equal(200);
+      const accepted = [];
+      for (const [field, change] of Object.entries({ ...SUSPENDED_JOB_CHANGES, ...FIXED_JOB_CHANGES })) {
+        const body = await read(url);
+        change(getAt(body, ["spec", "template"]));
+        const response = await plane.request(`${url}?dryRun=All`, { method: "PUT", body });
+        if (response.status === 200) accepted.push(field);
+        else expect(response.text, field).to.include("field is immutable");
+      }
+      expect(accepted).to.deep.equal(isMutable ? Object.keys(SUSPENDED_JOB_CHANGES) : []);
+    });
+  }
+
+  it("knows which resizes of init containers and Pod-level resources are valid", async function () {
+    if (getMinorVersion() < 36) this.skip();
+    const guaranteed = (cpu: string) => ({ requests: { cpu, memory: "1Gi" }, limits: { cpu, memory: "1Gi" } });
+    const hugePages = (size: string) => ({ requests: { cpu: "1" }, limits: { "hugepages-2Mi": size } });
+    const resizes: Record<string, [from: object | undefined, to: object, isValid: boolean]> = {
+      raise: [guaranteed("1"), guaranteed("2"), true],
+      lower: [{ requests: { cpu: "2" } }, { requests: { cpu: "1" } }, true],
+      "add-to-best-effort": [undefined, { requests: { cpu: "1" } }, false],
+      remove: [{ requests: { cpu: "1", memory: "1Gi" } }, { requests: { cpu: "1" } }, false],
+      "huge-pages": [hugePages("2Mi"), hugePages("4Mi"), false],
+    };
+    const spec = { containers: [{ name: "app", image: "a:1" }], initContainers: [{ name: "init", image: "a:1" }] };
+    const places = { init: "spec.initContainers.*.resources", pod: "spec.resources" };
+    for (const [place, fieldPath] of Object.entries(places)) {
+      for (const [resize, [from, to, isValid]] of Object.entries(resizes)) {
+        const name = `${place}-${resize}`;
+        const pod = setAt({ apiVersion: "v1", kind: "Pod", metadata: { name }, spec }, toPath(fieldPath), from);
+        const { resource, collection } = locate(pod);
+        const created = await plane.request(collection, { body: pod });
+        expect(created.status, created.text).to.equal(201);
+        const stored = await read(`${collection}/${name}`);
+        const body = setAt(stored, toPath(fieldPath), to);
+        const { status, text } = await plane.request(`${collection}/${name}/resize?dryRun=All`, {
+          method: "PUT",
+          body,
+        });
+        expect([status === 200, isValidUpdate(stored, body)], `${name}: ${text}`).to.deep.equal([isValid, isValid]);
+        if (!isValid) continue;
+        runCommand(toUpdateCommand(resource, stored, body, "resize"));
+        expect(getAt(await read(`${collection}/${name}`), toPath(fieldPath)), name).to.deep.equal(to);
+      }
+    }
+  });
 
   it("knows the fields that each list of containers rejects", async () => {
     const pod = await read("/api/v1/namespaces/default/pods/sample");
@@ -150,12 +225,6 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
   });
 
   it("generates kubectl commands that make the intended changes", async () => {
-    const env = {
-      ...process.env,
-      PATH: bin + delimiter + process.env["PATH"],
-      KUBECONFIG: plane.kubeconfig,
-      HOME: plane.dir,
-    };
     for (const [key, fieldPath, value, subResource] of [
       ["*", "metadata.labels", { app: "web" }],
       ["/namespaces", "metadata.labels.tier", undefined, "finalize"],
@@ -169,7 +238,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
       const { resource, url } = locate(SAMPLES[key]?.object ?? {});
       const stored = await read(url);
       const command = toUpdateCommand(resource, stored, setAt(stored, toPath(fieldPath), value), subResource);
-      execFileSync("bash", ["-c", command], { env });
+      runCommand(command);
       expect(getAt(await read(url), toPath(fieldPath)), fieldPath).to.deep.equal(value);
     }
   });

@@ -1,6 +1,6 @@
 import { type AdmissionObject, parseQuantity } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { CONTAINER_LISTS, type Fields, getAt, listAt } from "./changes.ts";
+import { CONTAINER_LISTS, type Fields, getAt, listAt, type Path } from "./changes.ts";
 import { getShapes, listParts, type Part, toDefaulted } from "./shapes.ts";
 
 /** Returns, for each rule of the API server, whether the fields of a `Part` break it: `true` means invalid. */
@@ -199,9 +199,9 @@ export function isValidUpdate(oldObject: AdmissionObject, object: AdmissionObjec
  * add or lower a memory limit, which Kubernetes 1.33 rejects.
  */
 function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
-  const isPermitted = listAt(oldPod, ["spec", "containers"]).every((_, index) =>
+  const isPermitted = [["spec"], ...listContainerPaths(oldPod)].every((parent) =>
     ["requests", "limits"].every((bound) => {
-      const path = ["spec", "containers", index, "resources", bound];
+      const path = [...parent, "resources", bound];
       const [before, after] = [getAt(oldPod, path) as Fields | undefined, getAt(pod, path) as Fields | undefined];
       return Object.keys({ ...before, ...after }).every((name) => {
         if (before?.[name] === after?.[name]) return true;
@@ -214,12 +214,19 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
   return isPermitted && getQosClass(oldPod) === getQosClass(pod);
 }
 
+function listContainerPaths(pod: AdmissionObject): Path[] {
+  return ["containers", "initContainers"].flatMap((list) =>
+    listAt(pod, ["spec", list]).map((_, index) => ["spec", list, index]),
+  );
+}
+
 function getQosClass(pod: AdmissionObject): "BestEffort" | "Burstable" | "Guaranteed" {
-  const containers = [...listAt(pod, ["spec", "containers"]), ...listAt(pod, ["spec", "initContainers"])];
-  const amounts = containers.flatMap(({ resources }) =>
+  // Pod-level resources take precedence over those of the containers.
+  const parents = getAt(pod, ["spec", "resources"]) ? [["spec"]] : listContainerPaths(pod);
+  const amounts = parents.flatMap((parent) =>
     ["cpu", "memory"].map((name) => ({
-      request: toNumber(getAt(resources, ["requests", name])),
-      limit: toNumber(getAt(resources, ["limits", name])),
+      request: toNumber(getAt(pod, [...parent, "resources", "requests", name])),
+      limit: toNumber(getAt(pod, [...parent, "resources", "limits", name])),
     })),
   );
   if (amounts.every(({ request, limit }) => request === 0 && limit === 0)) return "BestEffort";
