@@ -1,4 +1,5 @@
 import { definePlugin } from "@gatewright/core";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { runSuite } from "../../test/run-suite.ts";
@@ -20,6 +21,26 @@ describe("crdFile with a cluster-scoped CRD that has an irregular plural", () =>
     });
     const allows = [{ request: creates(cactus), warnings: ['{"size":1}'] }];
     expect(await runSuite(plugin, { crdFile, allows })).to.have.property("allows: CREATE cacti a", undefined);
+  });
+
+  it("shows the entry of customResources that a fake cluster needs", async () => {
+    const plugin = definePlugin({
+      name: "cacti",
+      reads: { "example.com/v1/cacti": ({ metadata }) => metadata.name },
+      validate: {
+        on: { "example.com/v1/cacti": ["CREATE"] },
+        scope: "Cluster",
+        async handle(_, { cluster }) {
+          await cluster.list("example.com/v1/cacti");
+        },
+      },
+    });
+    const run = async (customResources = {}) => {
+      const cluster = () => createFakeCluster({ customResources });
+      return (await runSuite(plugin, { crdFile, cluster, allows: [creates(cactus)] }))["allows: CREATE cacti a"];
+    };
+    expect((await run())?.message).to.include('customResources: { "example.com/v1/cacti": { kind: "<Kind>" } }');
+    expect(await run({ "example.com/v1/cacti": { kind: "Cactus", namespaced: false } })).to.equal(undefined);
   });
 
   it("sets the plural and removes the namespace for every operation and subresource", () => {
