@@ -493,6 +493,20 @@ describe("PluginTester: a denied element beside an allowed one", () => {
     expect(failure).to.include("Check each element");
   });
 
+  it("doesn't move items in a custom resource's list with maxItems, as the reference says", async () => {
+    const checksFirst = validator({ [DISKS]: WRITES }, (request) => {
+      return hasChanged(request, ({ spec }: Any) => spec) && request.object.spec.zones?.[0] === "us";
+    });
+    const check = (keywords: object) =>
+      getFailure(checksFirst, {
+        cluster: withDisks({ zones: { type: "array", items: { type: "string" }, ...keywords } }),
+        allows: [creates(disk({ zones: ["eu"] }))],
+        denies: denied(creates(disk({ zones: ["us"] }))),
+      });
+    expect(await check({})).to.include('"position spec.zones"');
+    expect(await check({ maxItems: 16 })).to.equal("");
+  });
+
   it("reports a rule that one element of a custom resource's list satisfies, unless it's required", async () => {
     const suite = {
       cluster: withDisks(),
