@@ -14,6 +14,7 @@ import { afterEach, before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { findSnippets } from "../../../scripts/snippets.ts";
 import { gatewright } from "./plugins/gatewright-command.ts";
+import { pod } from "./pods.ts";
 import { useTestBed } from "./test-fixture.ts";
 
 const run = promisify(execFile);
@@ -71,6 +72,56 @@ describe("docs/migrating-from-pepr.md", () => {
     await debug();
     expect((await bed.getStored("pod/web")).spec.ephemeralContainers[0].securityContext).to.include({
       privileged: true,
+    });
+  });
+});
+
+describe("docs/guides/inject-a-sidecar.md", () => {
+  const page = "docs/guides/inject-a-sidecar.md";
+  const bed = useTestBed();
+  const text = readFileSync(page, "utf8").replaceAll(/\s+/g, " ");
+  const [, advised = "", obvious = ""] = /Write `(object\..+?)`, because with `(object\..+?)`/.exec(text) ?? [];
+  const key = "example.com/ship-logs";
+  const annotationsByPod = {
+    none: undefined,
+    others: { "example.com/team": "shop" },
+    "opted-out": { [key]: "false" },
+    "opted-in": { [key]: "true" },
+  };
+
+  /** Serves the page's injector behind a match condition, and returns what happens to each Pod. */
+  async function createPods(condition: string): Promise<Record<string, string>> {
+    // Without its label check, the plugin injects the sidecar into every Pod that it receives.
+    const configFile = await writeProject(page, (code) => code.replace(/metadata\.labels.* !== "true" \|\| /, ""));
+    const { plugins } = (await import(pathToFileURL(configFile).href)).default.webhooks["sidecar.example.com"];
+    await bed.serve(plugins, { matchConditions: [{ name: "opted-in", expression: condition.replace("KEY", key) }] });
+    const results: Record<string, string> = {};
+    for (const [name, annotations] of Object.entries(annotationsByPod)) {
+      const path = `/api/v1/namespaces/${bed.namespace}/pods?dryRun=All`;
+      const { status, body } = await bed.plane.request(path, {
+        body: { ...pod(name), metadata: { name, annotations } },
+      });
+      if (status === 201) results[name] = body.spec.initContainers ? "injected" : "skipped";
+      else results[name] = /no such key: .*/.exec(body.message)?.[0] ?? body.message;
+    }
+    return results;
+  }
+
+  it("has a match condition that selects only the Pods that opt in with an annotation", async () => {
+    expect(await createPods(advised)).to.deep.equal({
+      none: "skipped",
+      others: "skipped",
+      "opted-out": "skipped",
+      "opted-in": "injected",
+    });
+  });
+
+  it("is right that the obvious match condition rejects every Pod without the annotation", async () => {
+    expect(await createPods(obvious)).to.deep.equal({
+      none: "no such key: annotations",
+      others: `no such key: ${key}`,
+      "opted-out": "skipped",
+      "opted-in": "injected",
     });
   });
 });
