@@ -9,6 +9,9 @@ import { parseAllDocuments } from "yaml";
 import { getSharedCluster } from "../shared-control-plane.ts";
 import { configFile, gatewright, name, namespace } from "./gatewright-command.ts";
 
+/** Every ServiceAccount may review its own permissions and, since Kubernetes 1.37, read ClusterTrustBundles. */
+const GRANTED_TO_ALL = /^(create selfsubject|(get|list|watch) clustertrustbundles\.)/;
+
 describe("the output of gatewright manifests, applied with kubectl", () => {
   let plane: ControlPlane;
   let manifests: string;
@@ -51,9 +54,8 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
     const permissionsIn = async (where: string) => {
       const path = "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews";
       const review = await plane.request(path, { headers, body: { spec: { namespace: where } } });
-      // Every user may review their own permissions.
       const rules: PolicyRule[] = review.body.status.resourceRules;
-      return listPermissions(rules.filter(({ resources: [first] }) => !first.startsWith("selfsubject")));
+      return listPermissions(rules).filter((permission) => !GRANTED_TO_ALL.test(permission));
     };
     const { cluster, own } = await getDeclaredRules();
     expect(await permissionsIn("default")).to.deep.equal(listPermissions(cluster));
