@@ -1,12 +1,13 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { mock } from "node:test";
 import { type AdmissionRequest, createWebhooks, type KubernetesObject } from "@gatewright/core";
 import { applyPatch } from "@gatewright/core/k8s";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { loadConfigFile } from "@gatewright/server";
 import { createFakeCluster, creates } from "@gatewright/testing";
 import { expect } from "chai";
-import { before, describe, it } from "mocha";
+import { after, before, describe, it } from "mocha";
 import { useConfigurationFolder } from "../../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { runGatewright } from "../../run-gatewright.ts";
@@ -105,7 +106,10 @@ describe("gatewright review reviews.jsonl", () => {
     await folder.write("replicas.mjs", REPLICAS);
     await folder.write("label.mjs", LABEL);
     await folder.write("checks.mjs", CHECKS);
+    // The recorder leaves out or shortens reviews once it has used up its CPU budget.
+    mock.method(process, "cpuUsage", () => ({ user: 0, system: 0 }));
   });
+  after(() => mock.restoreAll());
 
   const writeConfig = (name: string, config?: object, plugin = "./replicas.mjs") =>
     folder.write(
@@ -128,22 +132,13 @@ describe("gatewright review reviews.jsonl", () => {
       objects: [toNamespace("prod", { labels }), toNamespace("test")],
     });
     const reviews: RecordedReview[] = [];
-    const start = () =>
-      createWebhooks(recordReviews({ webhooks, cluster, log: "silent" }, (review) => reviews.push(review)));
-    let server = await start();
+    const server = await createWebhooks(
+      recordReviews({ webhooks, cluster, log: "silent" }, (review) => reviews.push(review)),
+    );
     for (const request of requests) {
       let { object } = request;
       for (const { path, phase } of server.endpoints) {
-        const call = { ...request, uid: randomUUID(), object };
-        const recorded = reviews.length;
-        let { patch } = await server.review(path, call);
-        // The recorder leaves out or shortens reviews if it has needed too much time. A new one has time again.
-        while (reviews.length === recorded || reviews.at(-1)?.isShortened) {
-          reviews.length = recorded;
-          await server.close();
-          server = await start();
-          ({ patch } = await server.review(path, call));
-        }
+        const { patch } = await server.review(path, { ...request, uid: randomUUID(), object });
         if (phase === "mutate") object = addSidecar(applyPatch(object, patch));
       }
     }
