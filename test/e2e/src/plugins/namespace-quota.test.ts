@@ -49,6 +49,7 @@ describe("namespace-quota in a new namespace", () => {
   it("never exceeds the limit, even when concurrent clients retry in a tight loop", async () => {
     const path = getPath(await bed.createNamespace(), "configmaps");
     let created = 0;
+    const deadline = Date.now() + 120_000;
     const client = async () => {
       for (;;) {
         const { status, text } = await bed.call(path, {
@@ -56,6 +57,7 @@ describe("namespace-quota in a new namespace", () => {
         });
         if (status === 201) created++;
         else if (status === 403 && text.includes("exceeded quota")) return;
+        if (Date.now() > deadline) expect.fail(`the quota was never exceeded, and the last response was: ${text}`);
       }
     };
     await Promise.all([client(), client(), client()]);
