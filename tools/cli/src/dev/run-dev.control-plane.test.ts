@@ -2,8 +2,6 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, open, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { createServer, request } from "node:https";
-import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -14,8 +12,8 @@ import { pluginModule, useConfigFolders } from "@gatewright/test-helpers/config-
 import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { createAuthority } from "../../../../packages/core/test/test-authority.ts";
 import { CRD_NAME, GROUP, widget, widgetCrd } from "../../../../packages/core/test/widgets.ts";
+import { startWarningProxy, WARNING } from "../../test/warning-proxy.ts";
 
 const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 
@@ -292,28 +290,15 @@ describe("gatewright dev", () => {
     });
 
     it("prints the API server's warnings about its webhook configurations", async () => {
-      // Kubernetes 1.36 has no warning that `dev` can cause, so a proxy adds one.
-      const proxy = createServer(await (await createAuthority()).issue(), (incoming, outgoing) => {
-        const { method, url = "", headers } = incoming;
-        const forwarded = request(plane.url + url, { method, headers, ca: plane.ca }, (response) => {
-          if (url.includes("webhookconfigurations")) outgoing.setHeader("warning", '299 - "a rule has no effect"');
-          response.pipe(outgoing.writeHead(response.statusCode ?? 500, response.headers));
-        });
-        incoming.pipe(forwarded.on("error", () => outgoing.destroy()));
-      });
-      await once(proxy.listen(0, "127.0.0.1"), "listening");
+      const proxy = await startWarningProxy(plane);
       try {
-        const test = `https://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-        const kubeconfig = createKubeconfig("test", { test }, plane.token("admin"));
-        const { child, waitForOutput, getOutput } = spawnDev(
-          await createFolder({ ...files, "all.yaml": kubeconfig }),
-          options,
-        );
+        const folder = await createFolder({ ...files, "all.yaml": proxy.kubeconfig });
+        const { child, waitForOutput, getOutput } = spawnDev(folder, options);
         await waitForOutput("Inspector: ");
         await interrupt(child);
-        expect(getOutput()).to.match(/^! ValidatingWebhookConfiguration \S+: a rule has no effect$/m);
+        expect(getOutput()).to.match(RegExp(`^! ValidatingWebhookConfiguration \\S+: ${WARNING}$`, "m"));
       } finally {
-        proxy.close().closeAllConnections();
+        proxy.close();
       }
     });
 

@@ -8,6 +8,7 @@ import { parse } from "yaml";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
 import { denyProbes } from "../../test/deny-probes.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
+import { startWarningProxy, WARNING } from "../../test/warning-proxy.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
 const FILE = `
@@ -195,16 +196,19 @@ describe("gatewright register and unregister, with a real API server", () => {
   });
 
   it("prints each warning of the API server about the webhook configurations once", async () => {
-    // Kubernetes 1.36 warns only about this suffix. Its successor also warns about rules on reviews.
-    const name = "hooks.static.k8s.io";
-    await folder.write("gatewright.yaml", FILE.replace("settleSeconds", `name: ${name}, settleSeconds`));
-    // The second run changes nothing.
-    for (let round = 0; round < 2; round++) {
-      const { code, err } = await run("register", "--no-wait", ...kubeconfigArgs());
-      expect(code, err).to.equal(0);
-      expect(err.match(/^warning: .*: metadata\.name/gm), err).to.deep.equal(
-        KINDS.map((kind) => `warning: ${kind} ${name}: metadata.name`),
-      );
+    const proxy = await startWarningProxy(plane);
+    try {
+      const kubeconfig = await folder.write("proxy.kubeconfig", proxy.kubeconfig);
+      // The first run is a first installation, which writes the validating configuration twice.
+      for (let round = 0; round < 2; round++) {
+        const { code, err } = await run("register", "--no-wait", "--kubeconfig", kubeconfig);
+        expect(code, err).to.equal(0);
+        expect(err.split("\n").filter((line) => line.includes("no effect"))).to.deep.equal(
+          KINDS.map((kind) => `warning: ${kind} gatewright: ${WARNING}`),
+        );
+      }
+    } finally {
+      proxy.close();
     }
     expect((await run("unregister", ...kubeconfigArgs())).code).to.equal(0);
   });
