@@ -211,7 +211,19 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
       });
     }),
   );
-  return isPermitted && getQosClass(oldPod) === getQosClass(pod);
+  return isPermitted && getQosClass(oldPod) === getQosClass(pod) && !exceedsPodLimits(pod);
+}
+
+/** Returns whether a container asks for more than the Pod-level limits allow. */
+function exceedsPodLimits(pod: AdmissionObject): boolean {
+  const limits = (getAt(pod, ["spec", "resources", "limits"]) ?? {}) as Fields;
+  return listContainerPaths(pod).some((parent) =>
+    Object.entries(limits).some(([name, limit]) =>
+      ["requests", "limits"].some(
+        (bound) => toNumber(getAt(pod, [...parent, "resources", bound, name])) > toNumber(limit),
+      ),
+    ),
+  );
 }
 
 function listContainerPaths(pod: AdmissionObject): Path[] {

@@ -25,8 +25,10 @@ describe("PluginTester: a mutator that changes the template of a Job", () => {
   const KEY = "immutable spec.template.spec.containers.resources.limits.cpu";
   const [running, suspended] = [job(), job({ suspend: true })];
 
-  it("tries a controller's updates in the state of the case's Job", async () => {
-    expect(await listFindings(cap, creates(suspended), on)).to.deep.equal([]);
+  it("tries a later update of a new Job, also after it has been resumed", async () => {
+    const capIfSuspended: Mutate = (object, ...rest) => object.spec.suspend && cap(object, ...rest);
+    expect(await listFindings(capIfSuspended, creates(suspended), on)).to.deep.equal([]);
+    expect(await listFindings(cap, creates(suspended), on)).to.deep.equal([KEY]);
     expect(await listFindings(cap, creates(running), on)).to.deep.equal([KEY]);
   });
 
