@@ -1,6 +1,7 @@
+import { mock } from "node:test";
 import { setTimeout as delay, setImmediate } from "node:timers/promises";
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { afterEach, describe, it } from "mocha";
 import { createRecordingObserver, type Handler, loadPlugins, plugin, podRequest } from "../../test/reviews.ts";
 import { createLatch, until } from "../../test/servers.ts";
 import { GatewrightError } from "../errors.ts";
@@ -37,6 +38,8 @@ async function getPluginError(
 }
 
 describe("runHandler(plugin, phase, request, scope)", () => {
+  afterEach(() => mock.restoreAll());
+
   it("clears its timer when the handler finishes", async () => {
     const countTimers = async () => {
       await getPluginError(async () => {});
@@ -112,6 +115,8 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     ] as const) {
       const held = createLatch();
       let signal: AbortSignal | undefined;
+      // On a busy machine, part of the review's time would pass before the handler starts.
+      mock.method(performance, "now", () => 0);
       const { result, late } = await run(
         async (_request, context) => {
           context.deny("before");
@@ -123,8 +128,9 @@ describe("runHandler(plugin, phase, request, scope)", () => {
         pluginTimeoutSeconds,
       );
       const { error: pluginError, denials } = await result;
+      mock.restoreAll();
       expect(pluginError?.code).to.equal("GW_PLUGIN_TIMEOUT");
-      expect(String(pluginError?.cause)).to.match(/: plugin "one" timed out after (10|9) ms$/);
+      expect(String(pluginError?.cause)).to.match(/: plugin "one" timed out after 10 ms$/);
       expect(signal?.aborted).to.equal(true);
       expect(signal?.reason).to.equal(pluginError?.cause);
       held.open();
