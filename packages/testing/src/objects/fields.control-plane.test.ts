@@ -172,6 +172,26 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
     }
   });
 
+  it("knows that a container can exceed the Pod-level limit only if the same resize raises it", async function () {
+    if (getMinorVersion() < 36) this.skip();
+    const toResources = (cpu: string) => ({ requests: { cpu: "1" }, limits: { cpu } });
+    const spec = {
+      resources: toResources("2"),
+      containers: [{ name: "app", image: "a:1", resources: toResources("2") }],
+    };
+    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "limited" }, spec };
+    const { resource, collection } = locate(pod);
+    const url = `${collection}/limited`;
+    await plane.request(collection, { body: pod });
+    const stored = await read(url);
+    const alone = setAt(stored, toPath("spec.containers.*.resources"), toResources("4"));
+    const together = setAt(alone, toPath("spec.resources"), toResources("4"));
+    expect([alone, together].map((resized) => isValidUpdate(stored, resized))).to.deep.equal([false, true]);
+    expect(await plane.request(`${url}/resize`, { method: "PUT", body: alone })).to.include({ status: 422 });
+    runCommand(toUpdateCommand(resource, stored, together, "resize"));
+    expect(getAt(await read(url), ["spec"])).to.deep.equal(getAt(together, ["spec"]));
+  });
+
   it("knows the fields that each list of containers rejects", async () => {
     const pod = await read("/api/v1/namespaces/default/pods/sample");
     const { name: _, ...fields } = container;
