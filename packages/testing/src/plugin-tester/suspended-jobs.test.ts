@@ -32,6 +32,11 @@ describe("PluginTester: a mutator that changes the template of a Job", () => {
     expect(await listFindings(cap, creates(running), on)).to.deep.equal([KEY]);
   });
 
+  it("passes a mutator that leaves a Job alone once it has started", async () => {
+    const capUntilStart: Mutate = (object, ...rest) => !object.status?.startTime && cap(object, ...rest);
+    expect(await listFindings(capUntilStart, creates(suspended), on)).to.deep.equal([]);
+  });
+
   it("passes a change in the update that resumes a Job, but not in the one that suspends it", async () => {
     const capOnToggle: Mutate = (object, context, request) =>
       object.spec.suspend !== request.oldObject.spec.suspend && cap(object, context, request);
