@@ -16,7 +16,7 @@ const KUBECTL_VERBS: Record<string, { doing: string; done: string }> = {
 
 /** Returns the webhook calls that a real cluster would definitely make. */
 const listCertainCalls = (review: RequestReview | undefined) =>
-  review?.calls.filter(({ uncertainty }) => uncertainty === undefined) ?? [];
+  review?.calls.filter((call) => "outcome" in call).filter(({ uncertainty }) => uncertainty === undefined) ?? [];
 
 /** @param review - undefined if the API server rejects the object without a webhook */
 export function toResult(source: SourceObject, subject: Subject, review: SubjectReview | undefined): ObjectResult {
