@@ -5,6 +5,7 @@ import {
   createProject,
   getVersion,
   type ProjectOptions,
+  startsInWarnMode,
   type Template,
   templateNames,
 } from "./create-project.ts";
@@ -30,6 +31,11 @@ const DEFAULT_FOLDER = "my-policies";
 const CONVERSION_NOTE = `\
 The versions in crd.yaml have different schemas. Unless an operator already converts between them,
 add a conversion webhook, or objects can lose fields: see docs/conversion.md in Gatewright's repository.
+
+`;
+
+const WARN_MODE_NOTE = `\
+This project starts in warn mode, so it denies nothing. Its README explains when and how to enforce its rules.
 
 `;
 
@@ -81,6 +87,7 @@ export async function runCreate(
     prompter.close();
     install?.(folder);
     if (project.crd?.hasDifferentVersions) stdout.write(CONVERSION_NOTE);
+    if (startsInWarnMode(project)) stdout.write(WARN_MODE_NOTE);
     stdout.write(formatNextSteps(folder, project.template, { isInstalled: install !== undefined }));
     return 0;
   } catch (error) {
