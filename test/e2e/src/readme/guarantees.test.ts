@@ -56,6 +56,12 @@ describe("as README.md guarantees, a server", () => {
     });
   }
 
+  it("fails the request by default if a plugin throws", async () => {
+    await bed.serve([broken()]);
+    const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("default"));
+    expect(stderr).to.include(`failed calling webhook "${webhookName}"`);
+  });
+
   it("still denies a request if another plugin throws", async () => {
     await bed.serve([broken(), denies()], { failurePolicy: "Ignore" });
     const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("denied"));
