@@ -48,6 +48,27 @@ describe("validation in gatewright manifests", () => {
   });
   */
 
+  it("rejects a path that the API server refuses for a Service", async () => {
+    const withPaths = (mutate: string, validate: string, more = "") =>
+      run(
+        `${more}deployment: { image: "hook:1" }` +
+          WEBHOOKS.replace("plugins:", `paths: { mutate: ${mutate}, validate: ${validate} }, plugins:`),
+      );
+    const pointers = ["mutate", "validate"].map((phase) => `/webhooks/pods.example.com/paths/${phase}`);
+    expect(getPointers((await withPaths("/mutate_pods", "/validatePods")).err)).to.deep.equal(pointers);
+    expect(getPointers((await withPaths("/a..b", "/a-")).err)).to.deep.equal(pointers);
+    expect((await withPaths("/", "/v1/validate--v1.pod")).code).to.equal(0);
+    expect((await withPaths("/a_b", "/aB", 'registration: { url: "https://example.com" }\n')).code).to.equal(0);
+  });
+
+  it("warns about own files in the Secret of a self-managed certificate", async () => {
+    const mount = (secret: string) =>
+      run(`${TLS}deployment: { name: hook, image: a/b:1, ${VOLUMES.replace("files", secret)} }${WEBHOOKS}`);
+    const { code, err } = await mount("hook-tls");
+    expect([code, getPointers(err)]).to.deep.equal([0, ["/deployment/volumes/0/secret"]]);
+    expect(getPointers((await mount("own-tls")).err)).to.deep.equal([]);
+  });
+
   it("requires an image for a custom plugin package", async () => {
     const folder = join(cwd, "node_modules/my-policies");
     await mkdir(folder, { recursive: true });

@@ -58,9 +58,10 @@ export function checkInstallation(
   checkPlugins(file, error, warn);
   checkImage(image, isYaml, error, warn);
   checkDeployment(file, error, warn);
-  checkVolumes(file, error);
+  checkVolumes(file, error, warn);
   checkEnv(file, error);
   checkService(file, warn);
+  checkPaths(file, error);
   if (file.deployment?.hostNetwork === true) checkHostNetwork(file, error, warn);
   checkResources(file, error);
   return { errors, warnings };
@@ -262,7 +263,7 @@ function checkResources({ deployment }: ConfigFile, error: ReportIssue): void {
   }
 }
 
-function checkVolumes({ deployment = {} }: ConfigFile, error: ReportIssue): void {
+function checkVolumes({ deployment = {}, tls }: ConfigFile, error: ReportIssue, warn: ReportIssue): void {
   for (const [index, { path, secret, configMap }] of (deployment.volumes ?? []).entries()) {
     const pointer = `/deployment/volumes/${index}`;
     if ((secret === undefined) === (configMap === undefined)) {
@@ -270,6 +271,10 @@ function checkVolumes({ deployment = {} }: ConfigFile, error: ReportIssue): void
     }
     if (RESERVED_PATHS.includes(path.replace(/\/+$/, ""))) {
       error(pointer, `${path} is already in use: choose another path`);
+    }
+    if (tls?.files !== undefined && secret === `${deployment.name ?? DEFAULT_NAME}-tls`) {
+      const problem = "running replicas with a self-managed certificate overwrite this Secret";
+      warn(`${pointer}/secret`, `${problem}: if you are switching to tls.files, put yours into another Secret`);
     }
   }
 }
@@ -296,6 +301,18 @@ function checkService({ deployment = {}, registration }: ConfigFile, warn: Repor
       "/registration/service",
       `the API server will call the Service ${called.namespace}/${called.name}, but these manifests create ${namespace}/${name}`,
     );
+  }
+}
+
+/** Checks the webhooks' paths. With a Service, the API server refuses a segment that isn't a DNS name. */
+function checkPaths({ registration, webhooks }: ConfigFile, error: ReportIssue): void {
+  if (!registration || registration.url !== undefined) return;
+  for (const [name, webhook] of Object.entries(webhooks)) {
+    for (const [phase, path] of Object.entries(webhook.paths ?? {})) {
+      if (path === "/" || /^(?:[/.][a-z0-9](?:[-a-z0-9]*[a-z0-9])?)+$/.test(path)) continue;
+      const message = "must have only lowercase letters, digits, hyphens and dots, or the API server refuses it";
+      error(`/webhooks/${name}/paths/${phase}`, `${message}: /${phase}-pods`);
+    }
   }
 }
 
