@@ -22,6 +22,8 @@ export function createMonitoringQueries({
     failedConversions: `sum by (crd) (rate(gatewright_conversion_duration_seconds_count{${job},result="failure"}[5m]))`,
     failedCalls: `sum by (name) (rate({${callFailures}}[5m]))`,
     replicasAvailable: `kube_deployment_status_replicas_available{${deployment}}`,
+    replicasUnavailable: `kube_deployment_status_replicas_unavailable{${deployment}}`,
+    replicasUpdated: `kube_deployment_status_replicas_updated{${deployment}}`,
     replicasWanted: `kube_deployment_spec_replicas{${deployment}}`,
     reviews: `sum by (result) (rate(gatewright_review_duration_seconds_count{${job}}[5m]))`,
     errors: `sum by (webhook) (rate(gatewright_review_duration_seconds_count{${job},result="error"}[5m]))`,

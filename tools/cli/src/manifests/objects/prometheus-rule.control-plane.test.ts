@@ -173,6 +173,28 @@ describe("the PrometheusRule, tested with promtool", () => {
       ]),
     ));
 
+  it("fires ReplicasMissing for a stalled rollout, although all wanted replicas are available", () => {
+    const rollout = (wanted: number, updated: string, unavailable: string, fires: boolean) => ({
+      name: "ReplicasMissing",
+      samples: {
+        [`kube_deployment_spec_replicas{${deployment}}`]: `${wanted}x180`,
+        [`kube_deployment_status_replicas_available{${deployment}}`]: `${wanted}x180`,
+        [`kube_deployment_status_replicas_updated{${deployment}}`]: updated,
+        [`kube_deployment_status_replicas_unavailable{${deployment}}`]: unavailable,
+      },
+      fires,
+    });
+    return assertAlerts([
+      rollout(2, "1x180", "1x180", true),
+      rollout(1, "1x180", "1x180", true),
+      // The Deployment is paused, or a quota denies its new ReplicaSet.
+      rollout(2, "0x180", "0x180", true),
+      rollout(2, "2x180", "0x180", false),
+      // This rollout began five minutes ago.
+      rollout(2, "2x149 1x30", "0x149 1x30", false),
+    ]);
+  });
+
   it("ignores an installation with the same name in another namespace", () => {
     const moveToOtherNamespace = (samples: Series): Series =>
       Object.fromEntries(

@@ -90,10 +90,15 @@ function createServerAlerts(queries: Queries): Alert[] {
     },
     {
       alert: "GatewrightReplicasMissing",
-      expr: `${queries.replicasAvailable} < ${queries.replicasWanted}`,
+      // In a stalled rollout, the old replicas are available. The new one is unavailable, or was never created.
+      expr: [
+        `${queries.replicasAvailable} < ${queries.replicasWanted}`,
+        `${queries.replicasUnavailable} > 0`,
+        `${queries.replicasUpdated} < ${queries.replicasWanted}`,
+      ].join(" or "),
       for: "10m",
       severity: "warning",
-      summary: "The Deployment has fewer available replicas than desired.",
+      summary: "The Deployment has fewer available replicas than desired, or its rollout is stalled.",
     },
     {
       alert: "GatewrightErrors",
