@@ -35,13 +35,15 @@ export function createReadinessCheck(options: ReadinessOptions): () => Promise<s
     // Wait for the newest certificate, which is the one that the registration checks. If another replica has already
     // replaced the certificate that we started with, API servers may never have trusted it.
     if (!certificate.isUpToDate()) reasons.push("the newest certificate is not in use yet");
-    // Only require all reads and the self-test during a rollout, when the old replicas keep serving if either fails.
+    // Only run these checks during a rollout, when the old replicas keep serving if one fails.
     if (reasons.length === 0 && options.registersWebhooks && (await options.getRegistration()?.isRollingOut?.())) {
       reasons.push(...(await options.listUnreadyPlugins({ ignoreUnserved: false })));
       if (reasons.length === 0) reasons.push(...options.listMissingRoles().map((plugin) => `plugin ${plugin}`));
       if (reasons.length === 0) reasons.push(...(await options.runSelfTest()));
+      if (reasons.length === 0) reasons.push(...((await options.getRegistration()?.checkValidity?.()) ?? []));
     }
-    wasReady = reasons.length === 0;
+    // Probes can overlap, and a slow one must not undo the result of a later one.
+    wasReady ||= reasons.length === 0;
     return reasons;
   };
 }

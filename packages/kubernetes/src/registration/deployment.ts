@@ -33,6 +33,13 @@ export function getDeployment(
   return connection.get(DEPLOYMENTS, deployment, { namespace });
 }
 
+/** Returns whether other replicas would keep serving if a new one stayed unready. */
+export function canStallRollout(deployment: KubernetesObject | undefined): boolean {
+  const { spec, status } = (deployment ?? {}) as Deployment;
+  // `Recreate` has already stopped the old replicas, so the first ready one would have to handle all requests.
+  return spec?.strategy?.type !== "Recreate" && (status?.readyReplicas ?? 0) > 0;
+}
+
 /** Returns `spec.template` of a Deployment. @internal */
 export function getPodTemplate(deployment: KubernetesObject | undefined): Pod | undefined {
   return (deployment as { spec?: { template?: Pod } } | undefined)?.spec?.template;

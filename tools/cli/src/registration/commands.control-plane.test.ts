@@ -53,6 +53,14 @@ describe("gatewright register and unregister, with a real API server", () => {
     expect([exitCode, stdout.match(/created \(server dry run\)/g)?.length]).to.deep.equal([0, 2]);
   });
 
+  it("reports webhooks that the API server refuses, without waiting for the rollout that they stall", async () => {
+    const typo = `${FILE}    matchConditions: [{ name: typo, expression: "request.name.startswith('a')" }]\n`;
+    const { code, out, err } = await run("register", "-c", await folder.write("typo.yaml", typo), ...kubeconfigArgs());
+    expect([code, out]).to.deep.equal([1, ""]);
+    expect(err).to.match(/^the webhooks were not registered: .*matchConditions.*undeclared reference to 'startswith'/);
+    for (const kind of KINDS) expect(await getHttpStatus(kind)).to.equal(404);
+  });
+
   it("registers only with a ready Deployment and a Service", async () => {
     const path = "/apis/apps/v1/namespaces/gatewright-system/deployments";
     expect(await run("register", ...kubeconfigArgs())).to.deep.include({ code: 1, out: "" });
