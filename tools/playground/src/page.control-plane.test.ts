@@ -145,11 +145,27 @@ describe("the playground page", () => {
     await waitForResult(page, "höchstens 5");
     await tab("Export").click();
     expect(await editor("plugins/few-replicas.ts").inputValue()).to.equal(`${PLUGIN}\n`);
+    expect(await editor("gatewright.yaml").inputValue()).not.to.contain("enforcement");
     const command = await editor("Command").inputValue();
     expect(command).not.to.contain("\u0003");
     const output = await runCommand(command);
     expect(output).to.contain("höchstens 5").and.contain("shop has no version");
     expect(output).not.to.contain("42 ran");
+  });
+
+  it("exports built-in policies in warn mode, as their template says, unless the user has chosen a mode", async () => {
+    await page.goto(playground.toLink({ manifest: DEPLOYMENT }));
+    await waitForResult(page, "shop has no version");
+    await tab("Export").click();
+    const output = await runCommand(await editor("Command").inputValue());
+    expect(output).to.match(/no-latest-tag.*(not enforced|enforcement: warn).*shop has no version/);
+
+    await page.close();
+    page = await playground.openWindow();
+    await page.goto(playground.toLink({ manifest: DEPLOYMENT, webhook: "enforcement: enforce" }));
+    await waitForResult(page, "Deployment shop");
+    await tab("Export").click();
+    expect(await editor("gatewright.yaml").inputValue()).to.contain("enforcement: enforce");
   });
 
   it("shows the first result with at most 150 KB, without the worker, the editor and the compiler", async () => {

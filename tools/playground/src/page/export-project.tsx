@@ -5,6 +5,8 @@ import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
 
 const MAX_TEXTAREA_ROWS = 20;
+const WARN_MODE_NOTE =
+  "Unless you've set enforcement, the project starts in warn mode, so it only reports what it would deny or change.";
 
 function Copyable({ title, help, text }: { title: string; help?: string; text: string }) {
   const [lastCopy, setLastCopy] = useState<{ text: string; status: string }>();
@@ -52,7 +54,7 @@ export function ExportProject({ state, response, link }: { state: State; respons
           ))}
           <Copyable
             title="Command"
-            help={`Creates a project with these files, and reviews your manifest. ${REQUIREMENTS}`}
+            help={`Creates a project with these files, and reviews your manifest. ${response.plugin ? "" : WARN_MODE_NOTE} ${REQUIREMENTS}`}
             text={command}
           />
           <p>
