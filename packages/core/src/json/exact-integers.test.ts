@@ -29,6 +29,14 @@ describe("parseJson(text): { value, digits }", () => {
     expect(numbers.toSorted((a, b) => b - a)).to.deep.equal(numbers);
   });
 
+  it("keeps the digits of neighboring integers of both signs, and the value of safe ones", () => {
+    const limits = [2n ** 53n, 2n ** 54n, 2n ** 63n - 5n].flatMap((limit) => [limit, -limit]);
+    const integers = limits.flatMap((limit) => [-3n, -2n, -1n, 0n, 1n, 2n, 3n].map((offset) => limit + offset));
+    const text = `[${integers.join()}]`;
+    expect(roundTrip(text)).to.equal(text);
+    expect(parseJson(text).value).to.include.members([Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER]);
+  });
+
   it("does not change strings", () => {
     const text = '{"a":"[9007199254740993, \\"","b":9007199254740992,"c":9007199254740993}';
     expect(roundTrip(text)).to.equal(text);

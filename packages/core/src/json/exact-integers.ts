@@ -47,13 +47,17 @@ export function parseJson(text: string): { value: unknown; digits: IntegerDigits
   const integers = new Set<string>();
   for (const { integer } of findIntegers(text)) integers.add(integer);
   const doublesByInteger = new Map<string, number>();
-  let lastDouble = -Infinity;
-  // Map distinct integers to distinct doubles in the same order, so that plugins can compare and sort them.
-  for (const integer of BigInt64Array.from([...integers].map(BigInt)).sort()) {
-    const number = Number(integer);
-    // If rounding collides with the previous integer, move up by one or two representable doubles.
-    lastDouble = number > lastDouble ? number : lastDouble + Math.abs(lastDouble) * Number.EPSILON;
-    doublesByInteger.set(String(integer), lastDouble);
+  const sorted = BigInt64Array.from([...integers].map(BigInt)).sort();
+  // Map distinct integers to distinct doubles in the same order, so that plugins can compare and sort them. Go away
+  // from zero for each sign, so that a large integer never becomes a safe one, whose digits wouldn't be restored.
+  for (const side of [sorted.filter((integer) => integer > 0), sorted.filter((integer) => integer < 0).reverse()]) {
+    let lastDouble = 0;
+    for (const integer of side) {
+      const number = Number(integer);
+      // If rounding collides with the previous integer, move on by one or two representable doubles.
+      lastDouble = Math.abs(number) > Math.abs(lastDouble) ? number : lastDouble + lastDouble * Number.EPSILON;
+      doublesByInteger.set(String(integer), lastDouble);
+    }
   }
   let roundedText = "";
   let copiedUpTo = 0;
