@@ -1,4 +1,5 @@
 import {
+  type Conversion,
   describeServer,
   type Enforcement,
   type PluginEntry,
@@ -109,13 +110,25 @@ export function getCreationRules({ endpoints }: Pick<ServerDescription, "endpoin
   );
 }
 
+/** Returns the rules by which each plugin receives new objects, by the plugin's name. */
+export async function getRulesByPlugin(webhooks: Webhooks): Promise<Map<string, Rule[]>> {
+  const rules = new Map<string, Rule[]>();
+  for (const [name, webhook] of Object.entries(webhooks)) {
+    for (const entry of webhook.plugins.map(toPluginEntry)) {
+      const description = await describeServer({ webhooks: { [name]: withPlugins(webhook, [entry]) } });
+      rules.set(entry.plugin.name, [...(rules.get(entry.plugin.name) ?? []), ...getCreationRules(description)]);
+    }
+  }
+  return rules;
+}
+
 /** Returns whether a rule's pattern covers a resource itself, as `pods` and `pods/*` do. */
 function includesMainResource(pattern: string): boolean {
   return !pattern.includes("/") || pattern.endsWith("/*");
 }
 
 /** Returns whether a rule matches the objects of a resource, in some version. */
-function selectsResource(
+export function selectsResource(
   { apiGroups, resources, scope = "*" }: Rule,
   { group, resource, namespaced }: { group: string; resource: string; namespaced: boolean },
 ): boolean {
@@ -127,26 +140,27 @@ function selectsResource(
 }
 
 /**
- * Returns the stored resources of the cluster that match the rules, such as `apps/v1/deployments`.
+ * Returns the stored resources of the cluster that match the rules, such as `apps/v1/deployments`. If rules name several
+ * versions of a resource, it returns each one, so that the cluster converts the objects.
  *
- * @param namespace - if set, cluster-scoped resources are left out
+ * @param options.namespace - if set, cluster-scoped resources are left out
+ * @param options.conversions - their resources need only one version, because the scan converts the objects itself
  */
 export function getResources(
   rules: readonly Rule[],
   { resources }: ClusterObjects,
-  namespace: string | undefined,
+  { namespace, conversions }: { namespace: string | undefined; conversions: readonly Conversion[] },
 ): Set<string> {
   const keys = new Set<string>();
   for (const served of resources) {
-    const { versions, namespaced } = served;
+    const { group, resource, versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
-    const selectedVersions = rules
-      .filter((rule) => selectsResource(rule, served))
-      .flatMap(({ apiVersions }) => apiVersions);
-    // Prefer a version that a rule names explicitly, because plugins that select all versions accept it too.
-    const namedVersion = versions.find((candidate) => selectedVersions.includes(candidate));
-    const version = namedVersion ?? (selectedVersions.includes("*") ? versions[0] : undefined);
-    if (version !== undefined) keys.add(toResourceKey(served, version));
+    const selected = rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
+    // Prefer the versions that rules name explicitly, because plugins that select all versions accept them too.
+    const named = versions.filter((version) => selected.includes(version));
+    const listed = named.length === 0 && selected.includes("*") ? versions.slice(0, 1) : named;
+    const isConverted = conversions.some((conversion) => conversion.resource === `${group}/${resource}`);
+    for (const version of isConverted ? listed.slice(0, 1) : listed) keys.add(toResourceKey(served, version));
   }
   return keys;
 }
