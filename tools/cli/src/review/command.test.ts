@@ -1,4 +1,4 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
@@ -128,6 +128,13 @@ note  webhook a.example.com was skipped for Pod default/a and 2 more: ${reason}
     const [good, bad] = await reviewJson(runAsNonRoot, ["-"], text);
     expect([good?.result, bad?.result, bad?.place.line]).to.deep.equal(["allowed", "unknown", 9]);
     expect(bad?.messages[0]?.message).to.match(/^cannot read this request: invalid AdmissionReview: apiVersion /);
+  });
+
+  it("notes that a copy from the inspector has redacted values", async () => {
+    const text = await readFile(new URL("../../../../examples/server/reviews/conflict.json", import.meta.url), "utf8");
+    expect((await review(runAsNonRoot, ["-"], text)).out).not.to.include("(removed)");
+    const redacted = text.replace(/"image": "[^"]+"/, '$&, "env": [{ "name": "MODE", "value": "(removed)" }]');
+    expect((await review(runAsNonRoot, ["-"], redacted)).out).to.include("so its result can differ");
   });
 
   describe("for a workload", () => {

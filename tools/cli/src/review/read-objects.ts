@@ -22,6 +22,10 @@ export async function readObjects(
     const { line, column } = locate?.("") ?? { line: 1, column: 1 };
     return `${file}:${line}:${column} is not a Kubernetes object with a name`;
   });
+  for (const { file, object } of objects) {
+    if (getPath(object, "kind") !== "AdmissionReview" || !JSON.stringify(object).includes("(removed)")) continue;
+    notes.push(`${file} has values that the inspector replaced with (removed), so its result can differ`);
+  }
   return { ...manifests, objects, notes: [...manifests.notes, ...notes] };
 }
 

@@ -24,6 +24,9 @@ const FILES = {
   "beta.yaml": "webhooks: { a.example.com: { plugins: [{ plugin: ./beta.js }] } }",
   "converting.yaml":
     "{ conversions: [./convert.js], webhooks: { a.example.com: { plugins: [{ plugin: ./beta.js }] } } }",
+  "warning.yaml": "webhooks: { a.example.com: { enforcement: warn, plugins: [{ plugin: ./beta.js }] } }",
+  "converting-warning.yaml":
+    "{ conversions: [./convert.js], webhooks: { a.example.com: { enforcement: warn, plugins: [{ plugin: ./beta.js }] } } }",
   "beta.js": `
 import { definePlugin } from "@gatewright/core";
 const handle = ({ object }, { deny }) => void (object.spec && deny("got " + JSON.stringify(object.spec)));
@@ -171,6 +174,18 @@ describe("gatewright review with hooks for different versions", () => {
     const { code, out } = await review("widget.yaml", "-c", "converting.yaml");
     expect(out).to.include("v1beta1.fromHub failed");
     expect(code).not.to.equal(0);
+  });
+
+  it("fails if a conversion fails for a plugin in warn mode, as the API server does", async () => {
+    const { code, out } = await review("widget.yaml", "-c", "converting-warning.yaml");
+    expect(out).to.include("v1beta1.fromHub failed");
+    expect(code).to.equal(1);
+  });
+
+  it("warns if a plugin in warn mode lacks a conversion", async () => {
+    const { code, out } = await review("widget.yaml", "-c", "warning.yaml");
+    expect(out).to.include("beta (enforcement: warn) cannot review this version");
+    expect(code).to.equal(0);
   });
 
   it("does not blame a plugin for an object that was not converted", async () => {
