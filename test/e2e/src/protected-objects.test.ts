@@ -37,6 +37,14 @@ describe("protected-objects' advice for a custom resource whose plural is servic
     expect(await tryToDelete(`${CUSTOM}/db`)).to.include({ exitCode: 0 });
   }
 
+  it("keeps its labeled CRD, which isn't in resources", async () => {
+    await kubectl(`label crd ${CUSTOM} ${LABEL}=true`);
+    const { stderr } = await tryToDelete(`crd ${CUSTOM}`);
+    await kubectl(/kubectl (.*)/.exec(stderr)?.[1] ?? expect.fail(stderr));
+    expect(stderr).to.include("(Forbidden)").and.include(`${CUSTOM} is protected`);
+    expect(await tryToDelete(`crd ${CUSTOM}`)).to.include({ exitCode: 0 });
+  });
+
   it("has a command that unprotects it, and not the core Service of the same name", async () => {
     const { stderr } = await tryToDelete(`${CUSTOM}/db`);
     await kubectl(/kubectl (.*)/.exec(stderr)?.[1] ?? expect.fail(stderr));

@@ -34,7 +34,8 @@ export default definePlugin({
         examples: [{ team: ["*"], stage: ["dev", "test", "prod"] }],
       },
       resources: {
-        description: "Resources whose objects need the labels, such as `apps/v1/deployments`.",
+        description:
+          "Resources whose objects need the labels, such as `apps/v1/deployments`. Your list replaces the default.",
         type: "array",
         minItems: 1,
         items: LABELLED_RESOURCE,

@@ -8,7 +8,7 @@ export default definePlugin({
     additionalProperties: false,
     properties: {
       probes: {
-        description: "The probes that each container needs.",
+        description: "The probes that each container needs. Your list replaces the default.",
         type: "array",
         minItems: 1,
         items: { enum: ["readinessProbe", "livenessProbe", "startupProbe"] },

@@ -18,10 +18,14 @@ export default definePlugin({
     properties: {
       requests: {
         ...RESOURCE_LIST,
-        description: "Resources that need a request.",
+        description: "Resources that need a request. Your list replaces the default.",
         default: ["cpu", "memory"],
       },
-      limits: { ...RESOURCE_LIST, description: "Resources that need a limit.", default: ["memory"] },
+      limits: {
+        ...RESOURCE_LIST,
+        description: "Resources that need a limit. Your list replaces the default.",
+        default: ["memory"],
+      },
     },
   },
   checkConfig({ requests, limits }) {

@@ -32,8 +32,8 @@ const HASH_LABELS = [
 ] as const;
 
 /**
- * Returns the workload that created the reviewed object, such as the Deployment of a Pod. Use the result only in
- * messages and not for decisions, because users can write false owner references.
+ * Returns the workload that created the reviewed object, such as the Deployment of a Pod. Users can write false owner
+ * references, so trust the result no more than the object's name. Exceptions match both, which the docs warn about.
  * @internal
  */
 export function findWorkload({

@@ -12,7 +12,7 @@ export interface DevelopmentCertificateOptions {
   /** Folder for the files. If it is missing, it is created with mode 0700 and a `.gitignore`. */
   folder: string;
   /**
-   * DNS names and IP addresses in the certificate.
+   * DNS names and IP addresses in the certificate. Your list replaces the default.
    * @default ["localhost", "127.0.0.1", "::1"]
    */
   hosts?: readonly string[] | undefined;

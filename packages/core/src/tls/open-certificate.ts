@@ -20,7 +20,7 @@ export interface DevelopmentTlsOptions {
    */
   folder?: string;
   /**
-   * DNS names and IP addresses in the certificate.
+   * DNS names and IP addresses in the certificate. Your list replaces the default.
    * @default ["localhost", "127.0.0.1", "::1"]
    */
   hosts?: readonly string[];

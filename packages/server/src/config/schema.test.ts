@@ -99,6 +99,17 @@ describe("gatewright.schema.json", () => {
     expect(isValid(file(invalid, "./own.ts"))).to.equal(true);
   });
 
+  it("says for each list or map with a default that a value replaces it, also in our plugins", () => {
+    const descriptions: string[] = [];
+    JSON.stringify(published, (_, schema: Property["schema"] | null) => {
+      const isFilled = typeof schema?.default === "object" && Object.keys(schema.default).length > 0;
+      if (isFilled && typeof schema.description === "string") descriptions.push(schema.description);
+      return schema;
+    });
+    expect(descriptions).not.to.have.length(0);
+    expect(descriptions.filter((text) => !/Your (?:list|map) replaces the default/.test(text))).to.deep.equal([]);
+  });
+
   it("has the keys and defaults that docs/configuration.md lists", async () => {
     const page = await readFile(new URL("../../../../docs/configuration.md", import.meta.url), "utf8");
     const options = page.slice(page.indexOf("## Configuring in TypeScript"));
