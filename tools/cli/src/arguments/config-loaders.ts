@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { InspectOptions } from "@gatewright/server/config";
 import { findUp } from "./find-up.ts";
+import { readProjectVersions } from "./version.ts";
 
 /** How every command imports a configuration module and the plugin packages of a YAML file. */
 export const configLoaders = {
@@ -12,6 +13,7 @@ export const configLoaders = {
     const tsconfig = findTsconfig(path);
     return tsconfig === undefined ? undefined : () => importWithTsx(path, tsconfig);
   },
+  readToolVersions: readProjectVersions,
 } satisfies InspectOptions;
 
 /** Returns the tsconfig.json with which to transpile a configuration module, or undefined if Node.js should run it. */
