@@ -2,7 +2,7 @@ import { type ClusterConnection, ClusterError } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { listInPages } from "./list-in-pages.ts";
+import { listInPages, mergeLists } from "./list-in-pages.ts";
 
 describe("listInPages(connection, resource, options)", () => {
   it("yields each object once, page by page, even if the continue token expires", async () => {
@@ -27,5 +27,16 @@ describe("listInPages(connection, resource, options)", () => {
     expect(found).to.deep.equal(["default", ...names]);
     // The third call fails. The next three start over, and the first two of them return only known objects.
     expect(foundAtCall).to.deep.equal([0, 100, 200, 200, 200, 200]);
+  });
+});
+
+describe("mergeLists(lists)", () => {
+  it("pairs the versions of each object, even if a list lacks some objects or is empty", async () => {
+    async function* list(...names: string[]) {
+      yield* names.map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } }));
+    }
+    const merged = await Array.fromAsync(mergeLists([list(), list("a", "c", "d"), list("b", "c")]));
+    const rows = merged.map((versions) => versions.map((object) => object?.metadata?.name ?? "-").join(""));
+    expect(rows).to.deep.equal(["-a-", "--b", "-cc", "-d-"]);
   });
 });

@@ -34,7 +34,7 @@ export async function* listInPages(
       continue;
     }
     for (const object of page.items) {
-      const key = `${object.metadata?.namespace}/${object.metadata?.name}`;
+      const key = getKey(object);
       if (key <= skipThroughKey) continue;
       lastYieldedKey = key;
       yield object;
@@ -42,4 +42,27 @@ export async function* listInPages(
     continueToken = page.continue;
     if (continueToken === undefined) return;
   }
+}
+
+/**
+ * Reads the lists of one resource in several API versions side by side. Yields each object once, as an array with an
+ * entry for each list. An entry is undefined if that list lacks the object, for example because it was just deleted.
+ */
+export async function* mergeLists(
+  lists: readonly AsyncIterator<KubernetesObject, void>[],
+): AsyncGenerator<(KubernetesObject | undefined)[]> {
+  const heads: (KubernetesObject | undefined)[] = lists.map(() => undefined);
+  for (;;) {
+    for (const [index, list] of lists.entries()) heads[index] ??= (await list.next()).value ?? undefined;
+    const [key] = heads.flatMap((object) => (object === undefined ? [] : [getKey(object)])).toSorted();
+    if (key === undefined) return;
+    const versions = heads.map((object) => (object !== undefined && getKey(object) === key ? object : undefined));
+    for (const [index, object] of versions.entries()) if (object !== undefined) heads[index] = undefined;
+    yield versions;
+  }
+}
+
+/** Returns the key by which the API server sorts a list. */
+function getKey({ metadata }: KubernetesObject): string {
+  return `${metadata?.namespace}/${metadata?.name}`;
 }

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import {
   type AdmissionObject,
+  type AdmissionRequest,
   type ClusterConnection,
   type Conversion,
   describeServer,
@@ -14,7 +15,7 @@ import { createPod, createRequest, isCustomGroup } from "@gatewright/core/k8s";
 import { type ClusterObjects, indexClusterObjects, parseInterceptors } from "@gatewright/simulator";
 import { findSystemCreator } from "./find-system-creator.ts";
 import { createsPods, TemplateIndex, WORKLOADS } from "./future-pods.ts";
-import { listInPages } from "./list-in-pages.ts";
+import { listInPages, mergeLists } from "./list-in-pages.ts";
 import { FindingsCollector, getOwner, type ScanReport, type UnlistedResource } from "./scan-report.ts";
 import { getCreationRules, getResources, selectWebhooks } from "./select-webhooks.ts";
 import { withoutServerFields } from "./server-fields.ts";
@@ -125,39 +126,43 @@ class ClusterScan {
   }
 
   /** Reviews the Pods that workloads would create, and then the existing objects. */
-  async #checkObjects(resources: ReadonlySet<string>, reviewer: ScanReviewer, username: string): Promise<void> {
-    const check = async (resource: string, object: KubernetesObject, workload?: KubernetesObject) => {
-      const request = createRequest({
+  async #checkObjects(resources: readonly string[][], reviewer: ScanReviewer, username: string): Promise<void> {
+    const toRequest = (resource: string, object: KubernetesObject, { isFromTemplate = false } = {}) =>
+      createRequest({
         operation: "CREATE",
         resource,
         userInfo: findSystemCreator(resource, object) ?? { username, groups: ["system:authenticated"] },
-        object: withoutServerFields(object, { isFromTemplate: workload !== undefined }),
+        object: withoutServerFields(object, { isFromTemplate }),
         oldObject: null,
       });
-      const findings = await reviewer.review(request);
-      if (findings !== undefined) this.#findings.add(workload ?? object, findings, { isPod: resource === PODS });
+    const check = async (reported: KubernetesObject, requests: AdmissionRequest[], isPod: boolean) => {
+      const findings = await reviewer.review(requests);
+      if (findings !== undefined) this.#findings.add(reported, findings, { isPod });
     };
     const templates = new TemplateIndex();
-    for (const resource of resources.has(PODS) ? WORKLOADS : []) {
+    for (const resource of resources.flat().includes(PODS) ? WORKLOADS : []) {
       for await (const workload of this.#listActive(resource)) {
         if (!createsPods(workload)) continue;
         const pod = createPod(workload as unknown as AdmissionObject) as unknown as KubernetesObject;
         templates.add(workload, pod);
         // Drop the owner, so that the report names the workload instead of an operator's custom resource.
         const metadata = { ...workload.metadata, ownerReferences: [] };
-        await check(PODS, pod, { ...workload, metadata });
+        await check({ ...workload, metadata }, [toRequest(PODS, pod, { isFromTemplate: true })], true);
       }
     }
-    for (const resource of resources) {
-      for await (const object of this.#listActive(resource)) {
-        if (resource === PODS && !templates.needsReview(object, getOwner(object))) continue;
-        await check(resource, object);
+    for (const keys of resources) {
+      const isPod = keys.includes(PODS);
+      for await (const versions of mergeLists(keys.map((key) => this.#listActive(key)))) {
+        const object = versions.find(Boolean) as KubernetesObject;
+        if (isPod && !templates.needsReview(object, getOwner(object))) continue;
+        const requests = keys.flatMap((key, index) => (versions[index] ? [toRequest(key, versions[index])] : []));
+        await check(object, requests, isPod);
       }
     }
   }
 
   /** Yields the objects in the scanned namespaces that aren't terminating. */
-  async *#listActive(resource: string): AsyncIterable<KubernetesObject> {
+  async *#listActive(resource: string): AsyncGenerator<KubernetesObject, void> {
     let count = 0;
     for await (const object of this.#tryList(resource, this.#options.namespace)) {
       if (++count % OBJECTS_PER_PROGRESS_UPDATE === 0) this.#options.showProgress(`checked ${count} ${resource}`);

@@ -67,14 +67,13 @@ export class FindingsCollector {
   readonly #podChanges = new Map<string, PodChange>();
   readonly #errors = new Map<string, ScanError>();
   readonly #warnings = new Map<string, ScanWarning>();
-  /** Identifies the checked objects, because one object can be added in several API versions. */
-  readonly #checked = new Set<string>();
+  #checked = 0;
 
   /** Adds an object's findings. `isPod` is also true for a workload if the findings are about its future Pods. */
   add(object: KubernetesObject, findings: readonly Finding[], { isPod }: { isPod: boolean }): void {
-    const { name = "", namespace = "", uid } = object.metadata ?? {};
+    this.#checked++;
+    const { name = "", namespace = "" } = object.metadata ?? {};
     const objectName = `${object.kind}/${name}`;
-    this.#checked.add(`${isPod} ${uid ?? `${namespace}/${objectName}`}`);
     const workload = getOwner(object);
     const owner = `${workload.kind}/${workload.name}`;
     const prefix = namespace === "" ? "" : `${namespace}/`;
@@ -84,7 +83,7 @@ export class FindingsCollector {
         addOnce(group.objects, objectName);
       } else if (kind === "error") {
         const group = ensureGroup(this.#errors, { plugin, message, objects: [] });
-        addOnce(group.objects, prefix + objectName);
+        group.objects.push(prefix + objectName);
       } else if (kind === "warning") {
         const group = ensureGroup(this.#warnings, { plugin, message, objects: [] });
         addOnce(group.objects, prefix + objectName);
@@ -97,7 +96,7 @@ export class FindingsCollector {
 
   toReport(): Omit<ScanReport, "pluginsWithController" | "unlisted"> {
     return {
-      checked: this.#checked.size,
+      checked: this.#checked,
       violations: [...this.#violations].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, violation]) => violation),
       podChanges: [...this.#podChanges.values()],
       errors: [...this.#errors.values()],

@@ -140,8 +140,8 @@ export function selectsResource(
 }
 
 /**
- * Returns the stored resources of the cluster that match the rules, such as `apps/v1/deployments`. If rules name several
- * versions of a resource, it returns each one, so that the cluster converts the objects.
+ * Returns the stored resources of the cluster that match the rules, each as a list of keys such as
+ * `["apps/v1/deployments"]`. It has a key for each version that rules name, so that the cluster converts the objects.
  *
  * @param options.namespace - if set, cluster-scoped resources are left out
  * @param options.conversions - their resources need only one version, because the scan converts the objects itself
@@ -150,8 +150,8 @@ export function getResources(
   rules: readonly Rule[],
   { resources }: ClusterObjects,
   { namespace, conversions }: { namespace: string | undefined; conversions: readonly Conversion[] },
-): Set<string> {
-  const keys = new Set<string>();
+): string[][] {
+  const keys = new Map<string, Set<string>>();
   for (const served of resources) {
     const { group, resource, versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
@@ -160,7 +160,11 @@ export function getResources(
     const named = versions.filter((version) => selected.includes(version));
     const listed = named.length === 0 && selected.includes("*") ? versions.slice(0, 1) : named;
     const isConverted = conversions.some((conversion) => conversion.resource === `${group}/${resource}`);
-    for (const version of isConverted ? listed.slice(0, 1) : listed) keys.add(toResourceKey(served, version));
+    // Both API groups of Events serve the same objects.
+    const id = `${group === "events.k8s.io" ? "" : group}/${resource}`;
+    for (const version of isConverted ? listed.slice(0, 1) : listed) {
+      keys.set(id, (keys.get(id) ?? new Set<string>()).add(toResourceKey(served, version)));
+    }
   }
-  return keys;
+  return [...keys.values()].map((versions) => [...versions]);
 }
