@@ -35,8 +35,10 @@ describe("mergeLists(lists)", () => {
     async function* list(...names: string[]) {
       yield* names.map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } }));
     }
-    const merged = await Array.fromAsync(mergeLists([list(), list("a", "c", "d"), list("b", "c")]));
-    const rows = merged.map((versions) => versions.map((object) => object?.metadata?.name ?? "-").join(""));
+    const rows: string[] = [];
+    for await (const versions of mergeLists([list(), list("a", "c", "d"), list("b", "c")])) {
+      rows.push(versions.map((object) => object?.metadata?.name ?? "-").join(""));
+    }
     expect(rows).to.deep.equal(["-a-", "--b", "-cc", "-d-"]);
   });
 });

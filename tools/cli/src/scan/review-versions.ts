@@ -71,7 +71,7 @@ function copyChanges(request: AdmissionRequest, source: VersionReview): Admissio
     if (entries.length > 0) metadata[field] = Object.fromEntries(entries);
     else delete metadata[field];
   }
-  return { ...request, object: { ...request.object, metadata } as AdmissionObject };
+  return { ...request, object: { ...request.object, metadata } };
 }
 
 function describeUnconverted({ request }: VersionReview): string {
