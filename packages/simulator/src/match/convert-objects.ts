@@ -13,16 +13,24 @@ export class ConversionError extends Error {
   }
 }
 
+/** Returns an object in another `apiVersion`, or undefined if it doesn't know that version. @internal */
+export type Convert = (object: AdmissionObject, apiVersion: string) => AdmissionObject | undefined;
+
 /** Returns the conversion of a request's resource, or undefined. */
 export function findConversion(
   conversions: readonly Conversion[],
   { resource: { group, resource } }: AdmissionRequest,
-): Conversion | undefined {
-  return conversions.find((conversion) => conversion.resource === `${group}/${resource}`);
+): Convert | undefined {
+  const conversion = conversions.find((candidate) => candidate.resource === `${group}/${resource}`);
+  if (conversion === undefined) return undefined;
+  return (object, apiVersion) => {
+    const [, version = ""] = apiVersion.split("/");
+    return convertObject(conversion, object as unknown as KubernetesObject, version) as unknown as AdmissionObject;
+  };
 }
 
 /**
- * Returns an object in the version of `target`, for a webhook or after its patch. Without a `conversion`, only
+ * Returns an object in the version of `target`, for a webhook or after its patch. Without a conversion, only
  * `apiVersion` changes.
  *
  * @throws ConversionError
@@ -30,15 +38,13 @@ export function findConversion(
 export function convertToVersionOf(
   target: AdmissionObject | null,
   object: AdmissionObject | null,
-  conversion: Conversion | undefined,
+  convert: Convert | undefined,
   interceptor: Interceptor,
 ): AdmissionObject | null {
   if (target === null || object === null || target.apiVersion === object.apiVersion) return object;
   const { apiVersion = "" } = target;
-  if (conversion === undefined) return { ...object, apiVersion };
-  const [, version = ""] = apiVersion.split("/");
   try {
-    return convertObject(conversion, object as unknown as KubernetesObject, version) as unknown as AdmissionObject;
+    return convert?.(object, apiVersion) ?? { ...object, apiVersion };
   } catch (cause) {
     throw new ConversionError(interceptor, apiVersion, cause);
   }

@@ -1,9 +1,9 @@
-import type { AdmissionObject, AdmissionRequest, Conversion } from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { type AnyRule, getAttributes, isExempt, matchesLabels, matchesRule, NAME_LABEL } from "@gatewright/core/k8s";
 import { toApiVersion } from "../objects/api-names.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { formatSelector, type LabelMap, type Selector } from "../objects/label-selector.ts";
-import { convertToVersionOf } from "./convert-objects.ts";
+import { type Convert, convertToVersionOf } from "./convert-objects.ts";
 import type { Interceptor } from "./interceptors.ts";
 import { evaluateMatchConditions, type UnknownData } from "./match-conditions.ts";
 
@@ -53,7 +53,7 @@ export function matchRequest(
   original: AdmissionRequest,
   objects: ClusterObjects,
   unknownData: readonly UnknownData[] = [],
-  conversion?: Conversion,
+  conversion?: Convert,
 ): Match {
   // Check the rules first, because they are cheap and exclude most requests.
   const matched = isExempt(original.resource) ? undefined : matchRules(interceptor, original, objects);

@@ -1,80 +1,56 @@
-import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import type { RequestReview } from "@gatewright/simulator";
+import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatewright/core";
+import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { applyFieldDefaults, type createRequestReview, type RequestReview } from "@gatewright/simulator";
 
-type Calls = RequestReview["calls"];
-
-/** The review of an object in one API version. */
-interface VersionReview {
-  readonly request: AdmissionRequest;
-  readonly calls: Calls;
-  /** The object after all changes. */
-  readonly object: AdmissionObject | null;
-}
-
-/** Matches the path of a change that means the same in every API version. */
-const LABEL_OR_ANNOTATION = /^\/metadata\/(?:labels|annotations)(?:\/|$)/;
+/** Top-level fields that need no conversion. The status is only the empty one of a new object. */
+const SHARED_FIELDS = ["metadata", "status"];
 
 /**
- * Reviews one object in each API version that webhooks need, and returns the calls of all webhooks. If a mutator changes
- * labels or annotations, the webhooks for the other versions see that. Only a cluster could convert any other change, so
- * their validators then get a `conversionError`.
+ * Reviews an object as if it were created in its first version. Webhooks for another version get the copy that the
+ * cluster has converted, with the changes of earlier mutators.
  *
- * @param requests - one for each version, as the cluster has converted the object
+ * @param requests - one for each API version in which the object was listed
  */
 export async function reviewVersions(
-  review: (request: AdmissionRequest) => Promise<RequestReview>,
+  review: ReturnType<typeof createRequestReview>,
   requests: readonly AdmissionRequest[],
-): Promise<Calls> {
-  const reviewVersion = async (request: AdmissionRequest): Promise<VersionReview> => {
-    const { calls, object } = await review(request);
-    // A result for an object in the wrong version means nothing. That webhook gets another one of the requests.
-    return { request, object, calls: calls.filter((call) => "conversionError" in call || !call.lacksConversion) };
+): Promise<RequestReview["calls"]> {
+  const copies = new Map(requests.map(({ object }) => [object?.apiVersion, object]));
+  const convert = (object: AdmissionObject, apiVersion: string) => {
+    const target = copies.get(apiVersion);
+    const original = copies.get(object.apiVersion);
+    if (!target || !original) return undefined;
+    // Each patch is followed by defaulting, which is no change by a mutator.
+    const [before, after] = [original, object].map((copy) => applyFieldDefaults(copy as unknown as KubernetesObject));
+    return mergeChanges(before, after, target) as AdmissionObject;
   };
-  const versions = await Promise.all(requests.map(reviewVersion));
-  const calls: Calls[number][] = [];
-  const unchecked: Calls[number][] = [];
-  for (const version of versions) {
-    const mutated = versions.filter((other) => listMissedChanges(version, other).length > 0);
-    const unconverted = mutated.find((other) =>
-      listMissedChanges(version, other).some((path) => !LABEL_OR_ANNOTATION.test(path)),
-    );
-    const result = mutated.length === 0 ? version : await reviewVersion(mutated.reduce(copyChanges, version.request));
-    for (const call of result.calls) {
-      if (unconverted === undefined || call.endpoint.phase === "mutate") calls.push(call);
-      else unchecked.push({ endpoint: call.endpoint, conversionError: describeUnconverted(unconverted) });
+  const calls: RequestReview["calls"][number][] = [];
+  for (const [index, request] of requests.entries()) {
+    for (const call of (await review(request, convert)).calls) {
+      // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
+      if ("outcome" in call && call.lacksConversion) continue;
+      // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
+      if (index === 0 || call.endpoint.matchPolicy === "Exact") calls.push(call);
     }
   }
-  // A webhook that also selects the mutator's version has a result from there.
-  return [...calls, ...unchecked.filter((call) => !hasCall(calls, call))];
+  return calls;
 }
 
-function hasCall(calls: Calls, { endpoint }: Calls[number]): boolean {
-  return calls.some((call) => call.endpoint === endpoint);
-}
-
-/** Returns the paths that mutators have changed only in `other`, although a cluster calls them for both versions. */
-function listMissedChanges(version: VersionReview, other: VersionReview): string[] {
-  return other.calls.flatMap((call) => {
-    if (!("outcome" in call) || call.endpoint.matchPolicy === "Exact" || hasCall(version.calls, call)) return [];
-    return call.outcome.kind === "allow" ? call.outcome.patch.map(({ path }) => path) : [];
-  });
-}
-
-/** Copies only the changed labels and annotations, because a conversion can store fields in others. */
-function copyChanges(request: AdmissionRequest, source: VersionReview): AdmissionRequest {
-  const metadata = { ...request.object?.metadata };
-  for (const field of ["labels", "annotations"] as const) {
-    const before = source.request.object?.metadata?.[field] ?? {};
-    const after = source.object?.metadata?.[field] ?? {};
-    const kept = Object.entries(metadata[field] ?? {}).filter(([key]) => before[key] === after[key]);
-    const entries = [...kept, ...Object.entries(after).filter(([key, value]) => before[key] !== value)];
-    if (entries.length > 0) metadata[field] = Object.fromEntries(entries);
-    else delete metadata[field];
+/**
+ * Applies the changes from `original` to `changed` to the same object in another API version.
+ *
+ * @throws Error for a changed field that the other version may name differently, because it lacks the same old value
+ */
+function mergeChanges(original: unknown, changed: unknown, target: unknown, path: readonly string[] = []): unknown {
+  if (isEqualData(original, changed)) return target;
+  const isShared = SHARED_FIELDS.includes(path[0] ?? "");
+  const maps = [original, changed, target].map((value) => (isShared && value === undefined ? {} : value));
+  if (maps.every(isRecord)) {
+    const [before = {}, after = {}, other = {}] = maps;
+    const keys = new Set(maps.flatMap((map) => Object.keys(map)));
+    const entries = [...keys].map((key) => [key, mergeChanges(before[key], after[key], other[key], [...path, key])]);
+    return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   }
-  return { ...request, object: { ...request.object, metadata } };
-}
-
-function describeUnconverted({ request }: VersionReview): string {
-  const problem = `a mutator for ${request.object?.apiVersion} changes the object, and only a cluster can convert the result`;
-  return `${problem}: to check it, give both plugins the same API version`;
+  if (isShared || (original !== undefined && isEqualData(original, target))) return changed;
+  throw new Error(`a mutator changed ${path.join(".")}, so use the same API version in the plugins for this resource`);
 }

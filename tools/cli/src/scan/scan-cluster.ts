@@ -72,15 +72,14 @@ class ClusterScan {
   async run(): Promise<ScanReport> {
     const { webhooks, namespace, conversions = [] } = this.#options;
     const { selected, pluginsWithController } = await selectWebhooks(webhooks);
-    const rules =
-      Object.keys(selected).length === 0 ? [] : getCreationRules(await describeServer({ webhooks: selected }));
+    const description =
+      Object.keys(selected).length === 0 ? { endpoints: [] } : await describeServer({ webhooks: selected });
+    const rules = getCreationRules(description);
     const clusterObjects = await this.#readClusterObjects(rules);
     if (rules.length > 0) {
       const reviewer = await this.#startPlugins(selected, clusterObjects);
       try {
-        // Nothing is converted for a webhook with `Exact`, so it needs the objects in each of its versions.
-        const isExact = Object.values(selected).some(({ matchPolicy }) => matchPolicy === "Exact");
-        const resources = getResources(rules, clusterObjects, { namespace, conversions: isExact ? [] : conversions });
+        const resources = getResources(description, clusterObjects, { namespace, conversions });
         const username = await this.#connection.username();
         await waitUntilReady(reviewer, this.#options);
         await this.#checkObjects(resources, reviewer, username);

@@ -11,6 +11,7 @@ import {
 import { withPlugins } from "@gatewright/core/config";
 import { includesValue, isStored, matchesResource, toResourceKey } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "@gatewright/simulator";
+import { getPath } from "@gatewright/simulator/unstructured";
 import { toPluginEntry } from "../plugin-entry.ts";
 
 /** The webhooks of a configuration, by name. */
@@ -140,31 +141,50 @@ export function selectsResource(
 }
 
 /**
- * Returns the stored resources of the cluster that match the rules, each as a list of keys such as
- * `["apps/v1/deployments"]`. It has a key for each version that rules name, so that the cluster converts the objects.
+ * Returns the stored resources of the cluster that the webhooks select, each as a list of keys such as
+ * `["apps/v1/deployments"]`. A resource has several keys if only the cluster can convert its objects for some webhook.
  *
  * @param options.namespace - if set, cluster-scoped resources are left out
- * @param options.conversions - their resources need only one version, because the scan converts the objects itself
  */
 export function getResources(
-  rules: readonly Rule[],
-  { resources }: ClusterObjects,
+  { endpoints }: Pick<ServerDescription, "endpoints">,
+  objects: ClusterObjects,
   { namespace, conversions }: { namespace: string | undefined; conversions: readonly Conversion[] },
 ): string[][] {
+  const webhooks = endpoints.map((endpoint) => ({
+    rules: getCreationRules({ endpoints: [endpoint] }),
+    isExact: endpoint.matchPolicy === "Exact",
+  }));
   const keys = new Map<string, Set<string>>();
-  for (const served of resources) {
+  for (const served of objects.resources) {
     const { group, resource, versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
-    const selected = rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
-    // Prefer the versions that rules name explicitly, because plugins that select all versions accept them too.
-    const named = versions.filter((version) => selected.includes(version));
-    const listed = named.length === 0 && selected.includes("*") ? versions.slice(0, 1) : named;
-    const isConverted = conversions.some((conversion) => conversion.resource === `${group}/${resource}`);
+    const getVersions = (rules: readonly Rule[]) =>
+      rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
+    const selected = getVersions(webhooks.flatMap(({ rules }) => rules));
+    // Prefer a version that a rule names explicitly, because plugins that select all versions accept it too.
+    const first = versions.find((version) => selected.includes(version)) ?? (selected.includes("*") && versions[0]);
+    if (!first) continue;
+    const isConvertible = canConvert(served, objects, conversions);
+    const needed = webhooks.flatMap(({ rules, isExact }) => {
+      const named = getVersions(rules);
+      return isExact || !(isConvertible || includesValue(named, first)) ? named : [];
+    });
     // Both API groups of Events serve the same objects.
     const id = `${group === "events.k8s.io" ? "" : group}/${resource}`;
-    for (const version of isConverted ? listed.slice(0, 1) : listed) {
-      keys.set(id, (keys.get(id) ?? new Set<string>()).add(toResourceKey(served, version)));
-    }
+    const listed = [first, ...versions.filter((version) => needed.includes(version))];
+    keys.set(id, new Set([...(keys.get(id) ?? []), ...listed.map((version) => toResourceKey(served, version))]));
   }
-  return [...keys.values()].map((versions) => [...versions]);
+  return [...keys.values()].map((listed) => [...listed]);
+}
+
+/** Returns whether a resource has one of our conversions, or a CRD with which only `apiVersion` changes. */
+function canConvert(
+  { group, resource }: { group: string; resource: string },
+  objects: ClusterObjects,
+  conversions: readonly Conversion[],
+): boolean {
+  if (conversions.some((conversion) => conversion.resource === `${group}/${resource}`)) return true;
+  const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
+  return definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook";
 }
