@@ -23,18 +23,29 @@ describe("the version of a project's core", () => {
   const installCore = (folder: string, version: string) =>
     writePackage(join(folder, "node_modules/@gatewright/core"), { version, exports: "./dist/index.js" });
 
-  /** Installs version 0.1.0 of the CLI in a folder, and returns its image tag for `project/gatewright.yaml`. */
-  async function getTag(folder: string): Promise<string> {
+  /** Installs version 0.1.0 of the CLI in a folder, and returns its image tag for a configuration file. */
+  async function getTag(folder: string, config = "project/gatewright.yaml"): Promise<string> {
     writePackage(folder, { version: "0.1.0" });
     const file = join(root, folder, "dist/arguments/version.ts");
     cpSync(new URL("version.ts", import.meta.url), file);
     const { readImageVersion } = (await import(pathToFileURL(file).href)) as typeof import("./version.ts");
-    return readImageVersion(join(root, "project/gatewright.yaml"));
+    return readImageVersion(join(root, config));
   }
 
   it("is the image's tag if the CLI uses it", async () => {
     installCore("project", "0.1.1");
     expect(await getTag("project/cli")).to.equal("0.1.1");
+  });
+
+  it("is the image's tag in the project's directory, even if the file is elsewhere, like a pipe", async () => {
+    installCore("project", "0.1.1");
+    const cwd = process.cwd();
+    process.chdir(join(root, "project"));
+    try {
+      expect(await getTag("project/cli", "elsewhere/gatewright.yaml")).to.equal("0.1.1");
+    } finally {
+      process.chdir(cwd);
+    }
   });
 
   it("is the image's tag through a link, as pnpm creates", async () => {
