@@ -81,10 +81,18 @@ describe("createValidityCheck(task), on a real API server", () => {
     }
   });
 
-  it("lets all replicas serve registered webhooks with the strategy Recreate", async () => {
+  it("stalls only behind an old replica, so that a new one that serves doesn't keep its twin unready", async () => {
     await register(VALID);
-    const deployment = { spec: { strategy: { type: "Recreate" } }, status: { readyReplicas: 1 } };
-    expect(await createCheck([TYPO], reading("apps/v1/deployments", deployment))()).to.deep.equal([]);
+    const isStalled = async (replicas: number, updatedReplicas: number, readyReplicas: number, available: string) => {
+      const conditions = [{ type: "Available", status: available }];
+      const status = { replicas, updatedReplicas, readyReplicas, conditions };
+      return (await createCheck([TYPO], reading("apps/v1/deployments", { status }))()).length > 0;
+    };
+    expect(await isStalled(3, 1, 2, "True"), "an ordinary rollout").to.equal(true);
+    expect(await isStalled(3, 1, 1, "False"), "one old replica restarts").to.equal(true);
+    expect(await isStalled(3, 2, 1, "True"), "hostNetwork").to.equal(true);
+    expect(await isStalled(3, 2, 1, "False"), "the old replicas keep crashing").to.equal(false);
+    expect(await isStalled(2, 2, 1, "True"), "no old replica is left").to.equal(false);
   });
 
   it("accepts an expression that is already stored", async () => {

@@ -13,7 +13,7 @@ import {
   webhookConfigurations,
 } from "../configurations/webhook-configurations.ts";
 import { callsServer } from "./ca-bundle.ts";
-import { canStallRollout, getDeployment } from "./deployment.ts";
+import { getDeployment, hasReadyOldReplica } from "./deployment.ts";
 import type { RegistrationTask } from "./registrar.ts";
 import { isOutdated, readConfigurations } from "./write-configurations.ts";
 
@@ -39,7 +39,7 @@ export function createValidityCheck(task: RegistrationTask): () => Promise<strin
 async function mustServe({ connection, settings, conversions }: RegistrationTask): Promise<boolean> {
   // A CustomResourceDefinition doesn't wait for the rollout, and the old replicas may not know its new version.
   if (conversions.length > 0) return true;
-  if (canStallRollout(await getDeployment(connection, settings))) return false;
+  if (hasReadyOldReplica(await getDeployment(connection, settings))) return false;
   // An earlier version may have had another `registration.name`, or another Service.
   const lists = await Promise.all(PHASES.map((phase) => connection.list(CONFIGURATIONS[phase])));
   const isOurs = (live: LiveConfiguration) =>
