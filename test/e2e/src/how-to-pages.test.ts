@@ -143,11 +143,12 @@ describe("docs/production-checklist.md", () => {
     expect(specs.Deployment.replicas).to.equal(2);
   });
 
-  it("states the default resources", async () => {
+  it("links to the page that states the default resources", async () => {
     const specs = await generate((code) => code.replace(/ +resources: .*\n/, ""));
     const { requests, limits } = specs.Deployment.template.spec.containers[0].resources;
     expect(limits).to.have.keys("memory");
-    const text = await readFile(page, "utf8");
+    expect(await readFile(page, "utf8")).to.include("(deploying.md#resource-limits-cpu-and-memory)");
+    const text = await readFile("docs/deploying.md", "utf8");
     for (const value of [requests.cpu, requests.memory, limits.memory]) expect(text).to.include(`\`${value}\``);
   });
 });

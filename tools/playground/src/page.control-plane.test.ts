@@ -158,7 +158,8 @@ describe("the playground page", () => {
     await waitForResult(page, "shop has no version");
     await tab("Export").click();
     const output = await runCommand(await editor("Command").inputValue());
-    expect(output).to.match(/no-latest-tag.*(not enforced|enforcement: warn).*shop has no version/);
+    expect(output, output).to.include("starts in warn mode").and.include("shop has no version");
+    expect(output, output).to.include("no-latest-tag (enforcement: warn)");
 
     await page.close();
     page = await playground.openWindow();
