@@ -15,29 +15,42 @@ export async function reviewVersions(
   review: ReturnType<typeof createRequestReview>,
   requests: readonly AdmissionRequest[],
 ): Promise<RequestReview["calls"]> {
-  const copies = new Map(requests.map(({ object }) => [object?.apiVersion, object]));
-  const convert = (object: AdmissionObject, apiVersion: string) => {
-    const target = copies.get(apiVersion);
-    const original = copies.get(object.apiVersion);
-    if (!target || !original) return undefined;
-    // Each patch is followed by defaulting, which is no change by a mutator.
-    const [before, after] = [original, object].map((copy) => applyFieldDefaults(copy as unknown as KubernetesObject));
-    return mergeChanges(before, after, target) as AdmissionObject;
-  };
   const calls: RequestReview["calls"][number][] = [];
   for (const [index, request] of requests.entries()) {
-    for (const call of (await review(request, convert)).calls) {
+    // Clients create Events in either API group, and a hook for both gets each one unconverted.
+    const isFirstOfGroup = requests.findIndex(({ resource }) => resource.group === request.resource.group) === index;
+    for (const call of (await review(request, createConvert(requests))).calls) {
       // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
       if ("outcome" in call && call.lacksConversion) continue;
       // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
-      if (index === 0 || call.endpoint.matchPolicy === "Exact") calls.push(call);
+      if (isFirstOfGroup || call.endpoint.matchPolicy === "Exact") calls.push(call);
     }
   }
   return calls;
 }
 
+/** Creates the conversion for one review. It returns undefined for a version that wasn't listed. */
+function createConvert(requests: readonly AdmissionRequest[]) {
+  const listed = new Map(requests.map(({ object }) => [object?.apiVersion, object]));
+  // Continue from the last conversion between two versions, so that a field that one of them drops is still in the other.
+  const converted = new Map<string, typeof listed>();
+  return (object: AdmissionObject, apiVersion: string): AdmissionObject | undefined => {
+    const pair = [object.apiVersion ?? "", apiVersion].toSorted().join();
+    const copies = converted.get(pair) ?? listed;
+    const [original, target] = [copies.get(object.apiVersion), copies.get(apiVersion)];
+    if (!original || !target) return undefined;
+    if (original === target) return object;
+    // Each patch is followed by defaulting, which is no change by a mutator.
+    const [before, after] = [original, object].map((copy) => applyFieldDefaults(copy as unknown as KubernetesObject));
+    const result = mergeChanges(before, after, target) as AdmissionObject;
+    converted.set(pair, new Map([after as unknown as AdmissionObject, result].map((copy) => [copy.apiVersion, copy])));
+    return result;
+  };
+}
+
 /**
- * Applies the changes from `original` to `changed` to the same object in another API version.
+ * Applies the changes from `original` to `changed` to the same object in another API version. A new field keeps its
+ * name, although the cluster's conversion might rename it, because most mutators only set defaults.
  *
  * @throws Error for a changed field that the other version may name differently, because it lacks the same old value
  */
@@ -51,6 +64,6 @@ function mergeChanges(original: unknown, changed: unknown, target: unknown, path
     const entries = [...keys].map((key) => [key, mergeChanges(before[key], after[key], other[key], [...path, key])]);
     return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   }
-  if (isShared || (original !== undefined && isEqualData(original, target))) return changed;
+  if (isShared || isEqualData(original, target)) return changed;
   throw new Error(`a mutator changed ${path.join(".")}, so use the same API version in the plugins for this resource`);
 }

@@ -11,7 +11,6 @@ import {
 import { withPlugins } from "@gatewright/core/config";
 import { includesValue, isStored, matchesResource, toResourceKey } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "@gatewright/simulator";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { toPluginEntry } from "../plugin-entry.ts";
 
 /** The webhooks of a configuration, by name. */
@@ -148,7 +147,7 @@ export function selectsResource(
  */
 export function getResources(
   { endpoints }: Pick<ServerDescription, "endpoints">,
-  objects: ClusterObjects,
+  { resources }: ClusterObjects,
   { namespace, conversions }: { namespace: string | undefined; conversions: readonly Conversion[] },
 ): string[][] {
   const webhooks = endpoints.map((endpoint) => ({
@@ -156,7 +155,7 @@ export function getResources(
     isExact: endpoint.matchPolicy === "Exact",
   }));
   const keys = new Map<string, Set<string>>();
-  for (const served of objects.resources) {
+  for (const served of resources) {
     const { group, resource, versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
     const getVersions = (rules: readonly Rule[]) =>
@@ -165,7 +164,8 @@ export function getResources(
     // Prefer a version that a rule names explicitly, because plugins that select all versions accept it too.
     const first = versions.find((version) => selected.includes(version)) ?? (selected.includes("*") && versions[0]);
     if (!first) continue;
-    const isConvertible = canConvert(served, objects, conversions);
+    // Even without a conversion webhook, a CRD's versions differ, because each schema prunes other fields.
+    const isConvertible = conversions.some((conversion) => conversion.resource === `${group}/${resource}`);
     const needed = webhooks.flatMap(({ rules, isExact }) => {
       const named = getVersions(rules);
       return isExact || !(isConvertible || includesValue(named, first)) ? named : [];
@@ -176,15 +176,4 @@ export function getResources(
     keys.set(id, new Set([...(keys.get(id) ?? []), ...listed.map((version) => toResourceKey(served, version))]));
   }
   return [...keys.values()].map((listed) => [...listed]);
-}
-
-/** Returns whether a resource has one of our conversions, or a CRD with which only `apiVersion` changes. */
-function canConvert(
-  { group, resource }: { group: string; resource: string },
-  objects: ClusterObjects,
-  conversions: readonly Conversion[],
-): boolean {
-  if (conversions.some((conversion) => conversion.resource === `${group}/${resource}`)) return true;
-  const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
-  return definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook";
 }
