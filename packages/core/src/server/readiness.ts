@@ -35,7 +35,7 @@ export function createReadinessCheck(options: ReadinessOptions): () => Promise<s
     // Wait for the newest certificate, which is the one that the registration checks. If another replica has already
     // replaced the certificate that we started with, API servers may never have trusted it.
     if (!certificate.isUpToDate()) reasons.push("the newest certificate is not in use yet");
-    // Only run these checks during a rollout, when the old replicas keep serving if one fails.
+    // Only run these checks during a rollout, when any old replicas keep serving if one fails.
     if (reasons.length === 0 && options.registersWebhooks && (await options.getRegistration()?.isRollingOut?.())) {
       reasons.push(...(await options.listUnreadyPlugins({ ignoreUnserved: false })));
       if (reasons.length === 0) reasons.push(...options.listMissingRoles().map((plugin) => `plugin ${plugin}`));

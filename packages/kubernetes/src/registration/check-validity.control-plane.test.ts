@@ -5,7 +5,7 @@ import { after, afterEach, before, describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
 import { NAMESPACE, type RealInstallation, startRealInstallation } from "../../test/real-installation.ts";
 import { CONFIGURATIONS, webhookConfigurations } from "../configurations/webhook-configurations.ts";
-import { createValidityCheck } from "./check-validity.ts";
+import { createValidityCheck, findInvalidConfiguration } from "./check-validity.ts";
 import type { RegistrationTask } from "./registrar.ts";
 import { resolveRegistrationSettings } from "./registration-settings.ts";
 import { readConfigurations, removeConfigurations, writeConfigurations } from "./write-configurations.ts";
@@ -23,6 +23,8 @@ describe("createValidityCheck(task), on a real API server", () => {
   before(async () => {
     cluster = await startRealInstallation();
     await cluster.install();
+    // Leave the rollout incomplete, so that the server registers nothing.
+    await cluster.plane.kubectl(["scale", "deployment/gatewright", "--namespace", NAMESPACE, "--replicas=3"]);
   });
   after(() => cluster?.stop());
   afterEach(() => removeConfigurations(cluster.connection(), "gatewright", undefined));
@@ -33,6 +35,8 @@ describe("createValidityCheck(task), on a real API server", () => {
     const task = { connection, settings, endpoints, conversions: [], log, ...more };
     return createValidityCheck(task as unknown as RegistrationTask);
   }
+  const findInvalid = (endpoints: WebhookEndpoint[], calls: Partial<ClusterConnection> = {}) =>
+    findInvalidConfiguration({ connection: { ...cluster.connection(), ...calls }, settings, endpoints });
   const read = () => readConfigurations(cluster.connection(), "gatewright");
   const register = async (...endpoints: WebhookEndpoint[]) =>
     writeConfigurations(cluster.connection(), webhookConfigurations(endpoints, settings), await read());
@@ -52,25 +56,22 @@ describe("createValidityCheck(task), on a real API server", () => {
     expect(reason).to.include("webhooks[0].clientConfig.service.path");
   });
 
-  it("accepts valid webhooks without storing them, and checks both configurations of an upgrade", async () => {
+  it("accepts valid webhooks without storing them", async () => {
     expect(await createCheck([VALID])()).to.deep.equal([]);
     expect(await read()).to.deep.equal({ mutate: undefined, validate: undefined });
-    const mutating = withCondition("true", "mutate");
-    await register(mutating, withCondition("true"));
-    expect(await createCheck([mutating, VALID])()).to.deep.equal([]);
-    expect(await createCheck([mutating, TYPO])()).to.have.length(1);
   });
 
-  it("lets a replica serve registered webhooks if no other one is ready, and always if it has conversions", async () => {
-    const check = createCheck([TYPO], reading("apps/v1/deployments", { status: {} }));
+  it("never stops an upgrade, whose ready old replicas may have lost their access, or a server with conversions", async () => {
+    expect(await createCheck([TYPO], {}, { conversions: [{}] })()).to.deep.equal([]);
+    const status = { replicas: 3, updatedReplicas: 1, readyReplicas: 2 };
+    const check = createCheck([TYPO], reading("apps/v1/deployments", { status }));
     expect(await check()).to.have.length(1);
     await register(VALID);
     expect(await check()).to.deep.equal([]);
-    expect(await createCheck([TYPO], {}, { conversions: [{}] })()).to.deep.equal([]);
   });
 
   it("lets a replica serve webhooks that an earlier version registered with another name or address", async () => {
-    const check = createCheck([TYPO], reading("apps/v1/deployments", { status: {} }));
+    const check = createCheck([TYPO]);
     const admin = (args: string[], input?: object) => cluster.plane.kubectl(args, input && { input });
     for (const earlier of [{ deployment: "other" }, { clientConfig: { url: "https://127.0.0.1:9" } }]) {
       const [configuration] = webhookConfigurations([VALID], { ...settings, ...earlier, name: "earlier" });
@@ -81,24 +82,17 @@ describe("createValidityCheck(task), on a real API server", () => {
     }
   });
 
-  it("stalls only behind an old replica, so that a new one that serves doesn't keep its twin unready", async () => {
-    await register(VALID);
-    const isStalled = async (replicas: number, updatedReplicas: number, readyReplicas: number, available: string) => {
-      const conditions = [{ type: "Available", status: available }];
-      const status = { replicas, updatedReplicas, readyReplicas, conditions };
-      return (await createCheck([TYPO], reading("apps/v1/deployments", { status }))()).length > 0;
-    };
-    expect(await isStalled(3, 1, 2, "True"), "an ordinary rollout").to.equal(true);
-    expect(await isStalled(3, 1, 1, "False"), "one old replica restarts").to.equal(true);
-    expect(await isStalled(3, 2, 1, "True"), "hostNetwork").to.equal(true);
-    expect(await isStalled(3, 2, 1, "False"), "the old replicas keep crashing").to.equal(false);
-    expect(await isStalled(2, 2, 1, "True"), "no old replica is left").to.equal(false);
+  it("checks both configurations of an upgrade for gatewright register", async () => {
+    const mutating = withCondition("true", "mutate");
+    await register(mutating, withCondition("true"));
+    expect(await findInvalid([mutating, VALID])).to.equal(undefined);
+    expect(await findInvalid([mutating, TYPO])).to.include("startswith");
   });
 
   it("accepts an expression that is already stored", async () => {
     const [stored = {}] = webhookConfigurations([TYPO], settings);
     const added = endpoint("b.example.com", "validate");
-    expect(await createCheck([TYPO, added], reading(CONFIGURATIONS.validate, stored))()).to.deep.equal([]);
+    expect(await findInvalid([TYPO, added], reading(CONFIGURATIONS.validate, stored))).to.equal(undefined);
   });
 
   it("keeps its last answer if a call fails", async () => {

@@ -1,6 +1,9 @@
 /**
  * Webhooks are registered after the rollout, which is too late to stop a version whose webhooks are invalid, for
- * example because a match condition doesn't compile. So a new replica asks the API server first.
+ * example because a match condition doesn't compile. So a replica of a first installation asks the API server first.
+ *
+ * An upgrade is never stopped. Its manifests may have removed a Role, an egress rule or a backend that the old replicas
+ * need, so keeping them in service could fail requests until somebody intervenes.
  */
 import type { ClusterError } from "@gatewright/core";
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
@@ -13,7 +16,6 @@ import {
   webhookConfigurations,
 } from "../configurations/webhook-configurations.ts";
 import { callsServer } from "./ca-bundle.ts";
-import { getDeployment, hasReadyOldReplica } from "./deployment.ts";
 import type { RegistrationTask } from "./registrar.ts";
 import { isOutdated, readConfigurations } from "./write-configurations.ts";
 
@@ -35,11 +37,10 @@ export function createValidityCheck(task: RegistrationTask): () => Promise<strin
   };
 }
 
-/** Returns whether requests could fail while this replica isn't ready. */
+/** Returns whether the API server may already call this installation. */
 async function mustServe({ connection, settings, conversions }: RegistrationTask): Promise<boolean> {
   // A CustomResourceDefinition doesn't wait for the rollout, and the old replicas may not know its new version.
   if (conversions.length > 0) return true;
-  if (hasReadyOldReplica(await getDeployment(connection, settings))) return false;
   // An earlier version may have had another `registration.name`, or another Service.
   const lists = await Promise.all(PHASES.map((phase) => connection.list(CONFIGURATIONS[phase])));
   const isOurs = (live: LiveConfiguration) =>

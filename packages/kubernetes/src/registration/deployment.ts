@@ -33,21 +33,6 @@ export function getDeployment(
   return connection.get(DEPLOYMENTS, deployment, { namespace });
 }
 
-/**
- * Returns whether an old replica is ready, from the viewpoint of a new one that isn't. Other new replicas don't count,
- * because waiting for them would only leave fewer replicas of the same version.
- */
-export function hasReadyOldReplica(deployment: KubernetesObject | undefined): boolean {
-  const { status = {} } = (deployment ?? {}) as Deployment;
-  const { replicas = 0, updatedReplicas = 0, readyReplicas = 0, conditions = [] } = status;
-  if (readyReplicas === 0) return false;
-  // More replicas are ready than there are other new ones.
-  if (readyReplicas >= updatedReplicas) return true;
-  // With `maxUnavailable`, as for `hostNetwork`, the counts are ambiguous. Assume one while enough replicas are available.
-  const isAvailable = conditions.some((condition) => condition.type === "Available" && condition.status === "True");
-  return replicas > updatedReplicas && isAvailable;
-}
-
 /** Returns `spec.template` of a Deployment. @internal */
 export function getPodTemplate(deployment: KubernetesObject | undefined): Pod | undefined {
   return (deployment as { spec?: { template?: Pod } } | undefined)?.spec?.template;
