@@ -1,6 +1,12 @@
 import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { applyFieldDefaults, type createRequestReview, type RequestReview } from "@gatewright/simulator";
+import {
+  applyFieldDefaults,
+  type ClusterObjects,
+  type createRequestReview,
+  type RequestReview,
+} from "@gatewright/simulator";
+import { getPath } from "@gatewright/simulator/unstructured";
 
 /** Top-level fields that need no conversion. The status is only the empty one of a new object. */
 const SHARED_FIELDS = ["metadata", "status"];
@@ -14,12 +20,14 @@ const SHARED_FIELDS = ["metadata", "status"];
 export async function reviewVersions(
   review: ReturnType<typeof createRequestReview>,
   requests: readonly AdmissionRequest[],
+  objects: ClusterObjects,
 ): Promise<RequestReview["calls"]> {
   const calls: RequestReview["calls"][number][] = [];
   for (const [index, request] of requests.entries()) {
     // Clients create Events in either API group, and a hook for both gets each one unconverted.
     const isFirstOfGroup = requests.findIndex(({ resource }) => resource.group === request.resource.group) === index;
-    for (const call of (await review(request, createConvert(requests))).calls) {
+    const convert = createConvert(requests, keepsFieldNames(request, objects));
+    for (const call of (await review(request, convert)).calls) {
       // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
       if ("outcome" in call && call.lacksConversion) continue;
       // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
@@ -29,8 +37,14 @@ export async function reviewVersions(
   return calls;
 }
 
+/** Returns whether a resource has a CRD without a conversion webhook, whose versions can't rename a field. */
+function keepsFieldNames({ resource: { group, resource } }: AdmissionRequest, objects: ClusterObjects): boolean {
+  const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
+  return definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook";
+}
+
 /** Creates the conversion for one review. It returns undefined for a version that wasn't listed. */
-function createConvert(requests: readonly AdmissionRequest[]) {
+function createConvert(requests: readonly AdmissionRequest[], keepsNames: boolean) {
   const listed = new Map(requests.map(({ object }) => [object?.apiVersion, object]));
   // Continue from the last conversion between two versions, so that a field that one of them drops is still in the other.
   const converted = new Map<string, typeof listed>();
@@ -42,7 +56,7 @@ function createConvert(requests: readonly AdmissionRequest[]) {
     if (original === target) return object;
     // Each patch is followed by defaulting, which is no change by a mutator.
     const [before, after] = [original, object].map((copy) => applyFieldDefaults(copy as unknown as KubernetesObject));
-    const result = mergeChanges(before, after, target) as AdmissionObject;
+    const result = mergeChanges(before, after, target, keepsNames) as AdmissionObject;
     converted.set(pair, new Map([after as unknown as AdmissionObject, result].map((copy) => [copy.apiVersion, copy])));
     return result;
   };
@@ -54,14 +68,23 @@ function createConvert(requests: readonly AdmissionRequest[]) {
  *
  * @throws Error for a changed field that the other version may name differently, because it lacks the same old value
  */
-function mergeChanges(original: unknown, changed: unknown, target: unknown, path: readonly string[] = []): unknown {
+function mergeChanges(
+  original: unknown,
+  changed: unknown,
+  target: unknown,
+  keepsNames: boolean,
+  path: readonly string[] = [],
+): unknown {
   if (isEqualData(original, changed)) return target;
-  const isShared = SHARED_FIELDS.includes(path[0] ?? "");
+  const isShared = keepsNames || SHARED_FIELDS.includes(path[0] ?? "");
   const maps = [original, changed, target].map((value) => (isShared && value === undefined ? {} : value));
   if (maps.every(isRecord)) {
     const [before = {}, after = {}, other = {}] = maps;
     const keys = new Set(maps.flatMap((map) => Object.keys(map)));
-    const entries = [...keys].map((key) => [key, mergeChanges(before[key], after[key], other[key], [...path, key])]);
+    const entries = [...keys].map((key) => [
+      key,
+      mergeChanges(before[key], after[key], other[key], keepsNames, [...path, key]),
+    ]);
     return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   }
   if (isShared || isEqualData(original, target)) return changed;
