@@ -2,8 +2,8 @@
  * Webhooks are registered after the rollout, which is too late to stop a version whose webhooks are invalid, for
  * example because a match condition doesn't compile. So a replica of a first installation asks the API server first.
  *
- * An upgrade is never stopped. Its manifests may have removed a Role, an egress rule or a backend that the old replicas
- * need, so keeping them in service could fail requests until somebody intervenes.
+ * Once webhooks are registered, no rollout is stopped. Its manifests may have removed a Role, an egress rule or a backend
+ * that the old replicas need, so keeping them in service could fail requests until somebody intervenes.
  */
 import type { ClusterError } from "@gatewright/core";
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
