@@ -32,7 +32,7 @@ export function createValidityCheck(task: RegistrationTask): () => Promise<strin
       log.debug({ err }, "cannot check whether the webhooks are valid");
     }
     if (reason === undefined) return [];
-    if (logFilter.shouldLog(reason)) log.error({ reason }, "not ready, because the API server refuses the webhooks");
+    if (logFilter.shouldLog(reason)) log.error({ reason }, "not ready, because the API server rejects the webhooks");
     return [reason];
   };
 }

@@ -48,7 +48,7 @@ describe("validation in gatewright manifests", () => {
   });
   */
 
-  it("rejects a path that the API server refuses for a Service", async () => {
+  it("rejects a path that the API server rejects for a Service", async () => {
     const withPaths = (mutate: string, validate: string, more = "") =>
       run(
         `${more}deployment: { image: "hook:1" }` +

@@ -304,13 +304,13 @@ function checkService({ deployment = {}, registration }: ConfigFile, warn: Repor
   }
 }
 
-/** Checks the webhooks' paths. With a Service, the API server refuses a segment that isn't a DNS name. */
+/** Checks the webhooks' paths. With a Service, the API server rejects a segment that isn't a DNS name. */
 function checkPaths({ registration, webhooks }: ConfigFile, error: ReportIssue): void {
   if (!registration || registration.url !== undefined) return;
   for (const [name, webhook] of Object.entries(webhooks)) {
     for (const [phase, path] of Object.entries(webhook.paths ?? {})) {
       if (path === "/" || /^(?:[/.][a-z0-9](?:[-a-z0-9]*[a-z0-9])?)+$/.test(path)) continue;
-      const message = "must have only lowercase letters, digits, hyphens and dots, or the API server refuses it";
+      const message = "must have only lowercase letters, digits, hyphens and dots, or the API server rejects it";
       error(`/webhooks/${name}/paths/${phase}`, `${message}: /${phase}-pods`);
     }
   }

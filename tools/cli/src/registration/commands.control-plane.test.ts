@@ -53,7 +53,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     expect([exitCode, stdout.match(/created \(server dry run\)/g)?.length]).to.deep.equal([0, 2]);
   });
 
-  it("reports webhooks that the API server refuses, without waiting for the rollout that they stall", async () => {
+  it("reports webhooks that the API server rejects, without waiting for the rollout that they stall", async () => {
     const typo = `${FILE}    matchConditions: [{ name: typo, expression: "request.name.startswith('a')" }]\n`;
     const { code, out, err } = await run("register", "-c", await folder.write("typo.yaml", typo), ...kubeconfigArgs());
     expect([code, out]).to.deep.equal([1, ""]);
