@@ -11,8 +11,10 @@ import { getPath } from "@gatewright/simulator/unstructured";
 /** Top-level fields that need no conversion. The status is only the empty one of a new object. */
 const SHARED_FIELDS = ["metadata", "status"];
 
+type Calls = RequestReview["calls"];
+
 /**
- * Reviews an object as if it were created in its first version. Webhooks for another version get the copy that the
+ * Reviews an object as if it were created in one of its versions. Webhooks for another version get the copy that the
  * cluster has converted, with the changes of earlier mutators.
  *
  * @param requests - one for each API version in which the object was listed
@@ -21,26 +23,31 @@ export async function reviewVersions(
   review: ReturnType<typeof createRequestReview>,
   requests: readonly AdmissionRequest[],
   objects: ClusterObjects,
-): Promise<RequestReview["calls"]> {
-  const calls: RequestReview["calls"][number][] = [];
-  for (const [index, request] of requests.entries()) {
-    // Clients create Events in either API group, and a hook for both gets each one unconverted.
-    const isFirstOfGroup = requests.findIndex(({ resource }) => resource.group === request.resource.group) === index;
-    const convert = createConvert(requests, keepsFieldNames(request, objects));
-    for (const call of (await review(request, convert)).calls) {
+): Promise<Calls> {
+  const reviews: { group: string; size: number; calls: Calls }[] = [];
+  for (const request of requests) {
+    const { group, resource } = request.resource;
+    const crd = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
+    // Without a conversion webhook, the versions of a CRD can't rename a field.
+    const keepsNames = crd !== undefined && getPath(crd, "spec", "conversion", "strategy") !== "Webhook";
+    const { calls } = await review(request, createConvert(requests, keepsNames));
+    reviews.push({
+      group,
+      // Prefer a CRD's version that drops the fewest fields, so that mutators can correct what validators would deny.
+      size: crd !== undefined && requests.length > 1 ? JSON.stringify({ ...request.object, apiVersion: "" }).length : 0,
       // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
-      if ("outcome" in call && call.lacksConversion) continue;
-      // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
-      if (isFirstOfGroup || call.endpoint.matchPolicy === "Exact") calls.push(call);
-    }
+      calls: calls.filter((call) => !("outcome" in call && call.lacksConversion)),
+    });
   }
-  return calls;
-}
-
-/** Returns whether a resource has a CRD without a conversion webhook, whose versions can't rename a field. */
-function keepsFieldNames({ resource: { group, resource } }: AdmissionRequest, objects: ClusterObjects): boolean {
-  const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
-  return definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook";
+  // A mutator for several versions may need no conversion in one of them.
+  const countFailures = (calls: Calls) => calls.filter((call) => "conversionError" in call).length;
+  const ranked = reviews.toSorted((a, b) => countFailures(a.calls) - countFailures(b.calls) || b.size - a.size);
+  return reviews.flatMap((current) => {
+    // Clients create Events in either API group, and a hook for both gets each one unconverted.
+    const isBestOfGroup = ranked.find(({ group }) => group === current.group) === current;
+    // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
+    return current.calls.filter(({ endpoint }) => isBestOfGroup || endpoint.matchPolicy === "Exact");
+  });
 }
 
 /** Creates the conversion for one review. It returns undefined for a version that wasn't listed. */
@@ -77,7 +84,10 @@ function mergeChanges(
 ): unknown {
   if (isEqualData(original, changed)) return target;
   const isShared = keepsNames || SHARED_FIELDS.includes(path[0] ?? "");
-  const maps = [original, changed, target].map((value) => (isShared && value === undefined ? {} : value));
+  // A field is also new if it's inside a map that the other version lacks.
+  const maps = [original, changed, isRecord(original) ? (target ?? {}) : target].map((value) =>
+    isShared && value === undefined ? {} : value,
+  );
   if (maps.every(isRecord)) {
     const [before = {}, after = {}, other = {}] = maps;
     const keys = new Set(maps.flatMap((map) => Object.keys(map)));
