@@ -11,8 +11,6 @@ import { getPath } from "@gatewright/simulator/unstructured";
 /** Top-level fields that need no conversion. The status is only the empty one of a new object. */
 const SHARED_FIELDS = ["metadata", "status"];
 
-type Calls = RequestReview["calls"];
-
 /**
  * Reviews an object as if it were created in one of its versions. Webhooks for another version get the copy that the
  * cluster has converted, with the changes of earlier mutators.
@@ -23,31 +21,29 @@ export async function reviewVersions(
   review: ReturnType<typeof createRequestReview>,
   requests: readonly AdmissionRequest[],
   objects: ClusterObjects,
-): Promise<Calls> {
-  const reviews: { group: string; size: number; calls: Calls }[] = [];
-  for (const request of requests) {
-    const { group, resource } = request.resource;
-    const crd = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
-    // Without a conversion webhook, the versions of a CRD can't rename a field.
-    const keepsNames = crd !== undefined && getPath(crd, "spec", "conversion", "strategy") !== "Webhook";
-    const { calls } = await review(request, createConvert(requests, keepsNames));
-    reviews.push({
-      group,
-      // Prefer a CRD's version that drops the fewest fields, so that mutators can correct what validators would deny.
-      size: crd !== undefined && requests.length > 1 ? JSON.stringify({ ...request.object, apiVersion: "" }).length : 0,
-      // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
-      calls: calls.filter((call) => !("outcome" in call && call.lacksConversion)),
-    });
-  }
-  // A mutator for several versions may need no conversion in one of them.
-  const countFailures = (calls: Calls) => calls.filter((call) => "conversionError" in call).length;
-  const ranked = reviews.toSorted((a, b) => countFailures(a.calls) - countFailures(b.calls) || b.size - a.size);
-  return reviews.flatMap((current) => {
+): Promise<RequestReview["calls"]> {
+  const keepsNames = requests.length > 1 && requests.every((request) => keepsFieldNames(request, objects));
+  // Such versions only drop fields. Start with the fullest copy, so that mutators can correct what validators would deny.
+  const getSize = ({ object }: AdmissionRequest) => JSON.stringify({ ...object, apiVersion: "" }).length;
+  const ordered = keepsNames ? requests.toSorted((a, b) => getSize(b) - getSize(a)) : requests;
+  const calls: RequestReview["calls"][number][] = [];
+  for (const request of ordered) {
     // Clients create Events in either API group, and a hook for both gets each one unconverted.
-    const isBestOfGroup = ranked.find(({ group }) => group === current.group) === current;
-    // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
-    return current.calls.filter(({ endpoint }) => isBestOfGroup || endpoint.matchPolicy === "Exact");
-  });
+    const isFirstOfGroup = ordered.find(({ resource }) => resource.group === request.resource.group) === request;
+    for (const call of (await review(request, createConvert(requests, keepsNames))).calls) {
+      // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
+      if ("outcome" in call && call.lacksConversion) continue;
+      // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
+      if (isFirstOfGroup || call.endpoint.matchPolicy === "Exact") calls.push(call);
+    }
+  }
+  return calls;
+}
+
+/** Returns whether a resource has a CRD without a conversion webhook, whose versions can't rename a field. */
+function keepsFieldNames({ resource: { group, resource } }: AdmissionRequest, objects: ClusterObjects): boolean {
+  const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
+  return definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook";
 }
 
 /** Creates the conversion for one review. It returns undefined for a version that wasn't listed. */
