@@ -32,8 +32,15 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
     expect({ exitCode, stderr }).to.deep.equal({ exitCode: 0, stderr: "" });
     const objects = parseAllDocuments(manifests);
     expect(stdout.match(/ serverside-applied$/gm)).to.have.length(objects.length);
-    const diff = await plane.kubectl(["diff", "--server-side", "-f", "-"], { input: manifests });
-    expect(diff).to.deep.equal({ stdout: "", stderr: "", exitCode: 0 });
+    // kubectl also shows what a controller writes between its read and its dry run. A real difference stays.
+    await waitUntil(
+      async () => {
+        const diff = await plane.kubectl(["diff", "--server-side", "-f", "-"], { input: manifests });
+        expect(diff, diff.stdout + diff.stderr).to.deep.equal({ stdout: "", stderr: "", exitCode: 0 });
+        return true;
+      },
+      { what: "an empty diff" },
+    );
   });
 
   it("creates two Pods that pass Pod Security level restricted, with their ServiceAccount and priority", async () => {
