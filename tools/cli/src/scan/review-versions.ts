@@ -23,14 +23,15 @@ export async function reviewVersions(
   objects: ClusterObjects,
 ): Promise<RequestReview["calls"]> {
   const keepsNames = requests.length > 1 && requests.every((request) => keepsFieldNames(request, objects));
-  // Such versions only drop fields. Start with the fullest copy, so that mutators can correct what validators would deny.
-  const getSize = ({ object }: AdmissionRequest) => JSON.stringify({ ...object, apiVersion: "" }).length;
-  const ordered = keepsNames ? requests.toSorted((a, b) => getSize(b) - getSize(a)) : requests;
   const calls: RequestReview["calls"][number][] = [];
-  for (const request of ordered) {
+  for (const request of requests) {
     // Clients create Events in either API group, and a hook for both gets each one unconverted.
-    const isFirstOfGroup = ordered.find(({ resource }) => resource.group === request.resource.group) === request;
-    for (const call of (await review(request, createConvert(requests, keepsNames))).calls) {
+    const isFirstOfGroup = requests.find(({ resource }) => resource.group === request.resource.group) === request;
+    // Each list of such a CRD prunes other fields, but between webhooks, the API server changes only `apiVersion`.
+    const reviewed = keepsNames
+      ? await review(isFirstOfGroup ? requests.reduce(withFieldsOf) : request, withApiVersion)
+      : await review(request, createConvert(requests));
+    for (const call of reviewed.calls) {
       // The cluster doesn't serve this webhook's version, or the scan has already reported that it can't list it.
       if ("outcome" in call && call.lacksConversion) continue;
       // Nothing is converted for a webhook with `Exact`, so it needs a request in each of its versions.
@@ -46,8 +47,22 @@ function keepsFieldNames({ resource: { group, resource } }: AdmissionRequest, ob
   return definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook";
 }
 
+function withApiVersion(object: AdmissionObject, apiVersion: string): AdmissionObject {
+  return { ...object, apiVersion };
+}
+
+/** Returns a request whose object also has the fields that only the object of `other` has. */
+function withFieldsOf(request: AdmissionRequest, other: AdmissionRequest): AdmissionRequest {
+  const fill = (own: unknown, more: unknown): unknown => {
+    if (Array.isArray(own) && Array.isArray(more)) return own.map((item, index) => fill(item, more[index]));
+    if (!isRecord(own) || !isRecord(more)) return own;
+    return { ...more, ...Object.fromEntries(Object.entries(own).map(([key, value]) => [key, fill(value, more[key])])) };
+  };
+  return { ...request, object: fill(request.object, other.object) as AdmissionObject };
+}
+
 /** Creates the conversion for one review. It returns undefined for a version that wasn't listed. */
-function createConvert(requests: readonly AdmissionRequest[], keepsNames: boolean) {
+function createConvert(requests: readonly AdmissionRequest[]) {
   const listed = new Map(requests.map(({ object }) => [object?.apiVersion, object]));
   // Continue from the last conversion between two versions, so that a field that one of them drops is still in the other.
   const converted = new Map<string, typeof listed>();
@@ -59,7 +74,7 @@ function createConvert(requests: readonly AdmissionRequest[], keepsNames: boolea
     if (original === target) return object;
     // Each patch is followed by defaulting, which is no change by a mutator.
     const [before, after] = [original, object].map((copy) => applyFieldDefaults(copy as unknown as KubernetesObject));
-    const result = mergeChanges(before, after, target, keepsNames) as AdmissionObject;
+    const result = mergeChanges(before, after, target) as AdmissionObject;
     converted.set(pair, new Map([after as unknown as AdmissionObject, result].map((copy) => [copy.apiVersion, copy])));
     return result;
   };
@@ -71,15 +86,9 @@ function createConvert(requests: readonly AdmissionRequest[], keepsNames: boolea
  *
  * @throws Error for a changed field that the other version may name differently, because it lacks the same old value
  */
-function mergeChanges(
-  original: unknown,
-  changed: unknown,
-  target: unknown,
-  keepsNames: boolean,
-  path: readonly string[] = [],
-): unknown {
+function mergeChanges(original: unknown, changed: unknown, target: unknown, path: readonly string[] = []): unknown {
   if (isEqualData(original, changed)) return target;
-  const isShared = keepsNames || SHARED_FIELDS.includes(path[0] ?? "");
+  const isShared = SHARED_FIELDS.includes(path[0] ?? "");
   // A field is also new if it's inside a map that the other version lacks.
   const maps = [original, changed, isRecord(original) ? (target ?? {}) : target].map((value) =>
     isShared && value === undefined ? {} : value,
@@ -87,10 +96,7 @@ function mergeChanges(
   if (maps.every(isRecord)) {
     const [before = {}, after = {}, other = {}] = maps;
     const keys = new Set(maps.flatMap((map) => Object.keys(map)));
-    const entries = [...keys].map((key) => [
-      key,
-      mergeChanges(before[key], after[key], other[key], keepsNames, [...path, key]),
-    ]);
+    const entries = [...keys].map((key) => [key, mergeChanges(before[key], after[key], other[key], [...path, key])]);
     return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
   }
   if (isShared || isEqualData(original, target)) return changed;
