@@ -13,7 +13,8 @@ const SHARED_FIELDS = ["metadata", "status"];
 
 /**
  * Reviews an object as if it were created in one of its versions. Webhooks for another version get the copy that the
- * cluster has converted, with the changes of earlier mutators.
+ * cluster has converted, with the changes of earlier mutators. For a CRD without a conversion webhook, they get the
+ * fields of all listed versions instead, including stored defaults.
  *
  * @param requests - one for each API version in which the object was listed
  */
