@@ -1,0 +1,181 @@
+import { X509Certificate } from "node:crypto";
+import { once } from "node:events";
+import { mock } from "node:test";
+import { connect } from "node:tls";
+import {
+  type ClusterConnection,
+  createServer,
+  createWebhooks,
+  definePlugin,
+  type KubernetesObject,
+} from "@gatewright/core";
+import { expectStandby, listApplyManagers, readStoredObjects, useStoredCluster } from "@gatewright/test-helpers/stored";
+import { expect } from "chai";
+import { afterEach, describe, it } from "mocha";
+import { fingerprints } from "../test/certificate-servers.ts";
+import { untilCurrent } from "../test/installation.ts";
+import { readRegistered, startTestRegistration, type TestRegistration } from "../test/registering.ts";
+import { selfManagedCertificate } from "./index.ts";
+import {
+  getMissingConversionWarning,
+  listConvertedCrds,
+  removeConfigurations,
+  setUnregistered,
+} from "./registration.ts";
+
+const namespace = "gatewright-system";
+const INSTALLATION = "gatewright-system/gatewright";
+
+type Secret = KubernetesObject & { data: Record<string, string> };
+
+const decode = (base64 = "") => Buffer.from(base64, "base64").toString();
+
+const [secret] = readStoredObjects<Secret>("format-1/test-certificate.json") as [Secret];
+const certificate = { ca: decode(secret.data["ca.crt"]), cert: decode(secret.data["tls.crt"]) };
+
+const hook = { on: { "v1/configmaps": ["CREATE"] }, handle() {} } as const;
+
+/** Returns the webhooks of the server that wrote the fixtures. */
+const getWebhooks = (checksName = "checks.example.com") =>
+  ({
+    "defaults.example.com": { plugins: [definePlugin({ name: "defaults", mutate: hook })()] },
+    [checksName]: { plugins: [definePlugin({ name: "checks", validate: hook })()] },
+    "trial.example.com": { enforcement: "warn", plugins: [definePlugin({ name: "trial", validate: hook })()] },
+  }) as const;
+
+describe("a certificate's Secret in format 1", () => {
+  const openCluster = useStoredCluster();
+  const readSecret = async (cluster: ClusterConnection) =>
+    (await cluster.get("v1/secrets", "gatewright-tls", { namespace })) as Secret;
+
+  /** Starts a server, and returns the certificate that it presents. */
+  async function getServedCertificate(cluster: ClusterConnection): Promise<X509Certificate | undefined> {
+    const server = await createServer({
+      webhooks: getWebhooks(),
+      cluster,
+      tls: selfManagedCertificate(),
+      host: "127.0.0.1",
+      port: 0,
+      log: "silent",
+      watchdog: false,
+      shutdown: { gracePeriodSeconds: 0 },
+    });
+    // OpenSSL would check the dates against the real clock.
+    const socket = connect({ host: "127.0.0.1", port: Number(new URL(server.url).port), rejectUnauthorized: false });
+    try {
+      await once(socket, "secureConnect");
+      return socket.getPeerX509Certificate();
+    } finally {
+      socket.destroy();
+      await server.close();
+    }
+  }
+
+  it("is served as it is", async () => {
+    const cluster = openCluster([secret]);
+    const served = await getServedCertificate(cluster);
+    expect([served?.fingerprint256]).to.deep.equal(fingerprints(certificate.cert));
+    expect((await readSecret(cluster)).data).to.deep.equal(secret.data);
+  });
+
+  it("is renewed with the same CA, which API servers trust", async () => {
+    const cluster = openCluster([secret]);
+    mock.timers.setTime(Date.parse(new X509Certificate(certificate.cert).validTo));
+    const served = await getServedCertificate(cluster);
+    expect(fingerprints(certificate.cert)).not.to.include(served?.fingerprint256);
+    expect(served?.verify(new X509Certificate(certificate.ca).publicKey)).to.equal(true);
+    expect(decode((await readSecret(cluster)).data["ca.crt"])).to.equal(certificate.ca);
+  });
+});
+
+describe("a registration in format 1", () => {
+  const openCluster = useStoredCluster();
+  const installation = readStoredObjects("format-1/installation.json");
+  const configurations = readStoredObjects("format-1/webhook-configurations.json");
+  const deployment = { name: "gatewright", namespace };
+
+  let running: TestRegistration | undefined;
+  afterEach(() => running?.registration.close());
+
+  async function start(connection: ClusterConnection, webhooks = getWebhooks()): Promise<TestRegistration> {
+    const server = await createWebhooks({ webhooks, log: "silent" });
+    await server.close();
+    const { endpoints } = server;
+    running = await startTestRegistration({
+      connection,
+      certificate,
+      endpoints,
+      deployment,
+      url: "https://127.0.0.1:18443",
+    });
+    return running;
+  }
+
+  it("is recognized as up to date, and keeps its owners and its field manager", async () => {
+    const cluster = openCluster([...installation, ...configurations]);
+    const before = await readRegistered(cluster);
+    const apply = mock.method(cluster, "apply");
+    await untilCurrent(await start(cluster));
+    expect(await readRegistered(cluster)).to.deep.equal(before);
+    const write = apply.mock.calls.find((call) => call.arguments[1].kind === "ValidatingWebhookConfiguration");
+    expect([write?.arguments[2].fieldManager]).to.deep.equal(listApplyManagers(configurations[1]));
+  });
+
+  it("leads the old path of a renamed webhook to the new one", async () => {
+    const cluster = openCluster([...installation, ...configurations]);
+    const { registration } = await start(cluster, getWebhooks("renamed.example.com"));
+    expect(registration.registeredPaths().get("/validate/checks.example.com")).to.equal(
+      "/validate/renamed.example.com",
+    );
+  });
+
+  it("keeps the CA that another replica has just added", async () => {
+    const stored = readStoredObjects("format-1/webhook-configurations-second-ca.json");
+    const cluster = openCluster([...installation, ...stored]);
+    const listCas = async () =>
+      fingerprints(decode((await readRegistered(cluster)).validate?.webhooks?.[0]?.clientConfig?.caBundle));
+    const before = await listCas();
+    await untilCurrent(await start(cluster));
+    expect(await listCas())
+      .to.have.members(before)
+      .and.length(2);
+  });
+
+  it("copies the RBAC rules for the next rollout", async () => {
+    const cluster = openCluster([...installation, ...configurations]);
+    await untilCurrent(await start(cluster));
+    const copy = await cluster.get("rbac.authorization.k8s.io/v1/clusterroles", "gatewright-rollout");
+    const { rules } = installation.find(({ kind }) => kind === "ClusterRole") as { rules?: object[] };
+    expect(copy).to.have.deep.property("rules", rules);
+  });
+
+  it("can be unregistered", async () => {
+    const cluster = openCluster(configurations);
+    await removeConfigurations(cluster, "gatewright", INSTALLATION);
+    expect(await readRegistered(cluster)).to.deep.equal({ mutate: undefined, validate: undefined });
+  });
+
+  it("stays unregistered until gatewright register is run", async () => {
+    const marked = readStoredObjects("format-1/unregistered.json");
+    const cluster = openCluster([...installation.filter(({ kind }) => kind !== "Deployment"), ...marked]);
+    const server = await start(cluster);
+    await server.untilLogged("gatewright unregister was run");
+    expect(await readRegistered(cluster)).to.deep.equal({ mutate: undefined, validate: undefined });
+
+    await setUnregistered(cluster, { deployment: "gatewright", namespace }, false);
+    await untilCurrent(server);
+    expect((await readRegistered(cluster)).validate?.webhooks).to.have.length(3);
+  });
+
+  it("is left to the old replica that holds the Lease", async () => {
+    const cluster = openCluster([...installation, ...readStoredObjects("format-1/registration-lease.json")]);
+    await expectStandby(cluster, async () => (await start(cluster)).registration);
+  });
+
+  it("includes the converted CRD, with the mark that its manifest lacks the conversion", async () => {
+    const cluster = openCluster(readStoredObjects("format-1/conversion.json"));
+    const crds = await listConvertedCrds(cluster, "gatewright", INSTALLATION);
+    expect(crds.map(({ metadata }) => metadata?.name)).to.deep.equal(["widgets.example.com"]);
+    expect(crds.map(getMissingConversionWarning).join()).to.include("had no conversion webhook");
+  });
+});

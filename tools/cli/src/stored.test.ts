@@ -1,0 +1,70 @@
+import type { KubernetesObject } from "@gatewright/core";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
+import { withReachability } from "@gatewright/test-helpers";
+import { getStoredPath, readStoredObjects, useStoredCluster } from "@gatewright/test-helpers/stored";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { useConfigurationFolder } from "../test/configuration-folder.ts";
+import { createTestTerminal } from "../test/test-terminal.ts";
+import { runGatewright } from "./run-gatewright.ts";
+import { checkRegistration } from "./status/check-registration.ts";
+
+const CONFIG = `
+cluster: {}
+webhooks:
+  pods.example.com:
+    namespaceSelector: { matchLabels: { owner: jane } }
+    plugins: [plugin: ./plugin.mjs]
+`;
+
+/** Reads the same resources as the plugin for which the snapshot was taken, and warns with the objects' names. */
+const PLUGIN = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+const keep = ({ metadata }) => metadata.name;
+const reads = {
+  "v1/secrets": keep,
+  "v1/persistentvolumeclaims": keep,
+  "example.com/v1/staff": keep,
+  "example.com/v1/gadgets": { keep, optional: true },
+};
+async function handle(request, { cluster, warn }) {
+  for (const resource of Object.keys(reads)) warn(\`\${resource}: [\${await cluster.list(resource)}]\`);
+}
+export default definePlugin({ name: "reader", reads, validate: { on: { "v1/pods": ["CREATE"] }, handle } });
+`;
+
+const POD =
+  "{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: shop }, spec: { containers: [{ name: a, image: a }] } }";
+
+describe("a snapshot in format 1", () => {
+  const folder = useConfigurationFolder();
+
+  it("gives gatewright review its labels, objects, empty lists and missing resources", async () => {
+    await folder.write("gatewright.yaml", CONFIG);
+    await folder.write("plugin.mjs", PLUGIN);
+    const terminal = createTestTerminal({ cwd: folder.path(), stdin: POD });
+    const args = ["review", "-", "--objects", getStoredPath("format-1/snapshot.yaml"), "-o", "json"];
+    expect(await runGatewright(args, terminal), terminal.err() + terminal.out()).to.equal(0);
+    const { objects } = JSON.parse(terminal.out()) as ReviewReport;
+    expect(objects[0]?.messages.map(({ message }) => message)).to.deep.equal([
+      "v1/secrets: [login]",
+      "v1/persistentvolumeclaims: []",
+      "example.com/v1/staff: [alice]",
+      "example.com/v1/gadgets: []",
+    ]);
+  });
+});
+
+describe("a pending first installation in format 1", () => {
+  const openCluster = useStoredCluster();
+
+  it("isn't reported as registered", async () => {
+    const cluster = openCluster(readStoredObjects("format-1/webhook-configurations-pending.json"));
+    const deployment = readStoredObjects("format-1/installation.json").find(({ kind }) => kind === "Deployment");
+    const registration = await checkRegistration(
+      withReachability(cluster, true),
+      deployment as KubernetesObject,
+      "gatewright-system/gatewright",
+    );
+    expect(registration).to.deep.equal({ state: "pending" });
+  });
+});
