@@ -1,5 +1,6 @@
 import { normalize } from "node:path";
 import { parseArgs } from "node:util";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import {
   assertEmptyFolder,
   createProject,
@@ -142,14 +143,11 @@ async function chooseResource(prompter: Prompter, flags: Flags): Promise<Resourc
 
 function formatNextSteps(folder: string, template: Template, { isInstalled }: { isInstalled: boolean }): string {
   const commands: string[] = [];
-  if (folder !== ".") commands.push(`cd ${quoteForShell(folder)}`);
+  // cd takes `-a` for an option, and zsh takes `+1` for an entry of its directory stack.
+  if (folder !== ".") commands.push(`cd ${shellQuote(/^[+-]/.test(folder) ? `./${folder}` : folder)}`);
   if (!isInstalled) commands.push("npm install");
   commands.push(template === "policies" ? "npm run dev" : "npm test");
   return `Created ${folder}. Now run:\n\n  ${commands.join("\n  ")}\n`;
-}
-
-function quoteForShell(text: string): string {
-  return /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }
 
 function parseFolder(text: string): string {

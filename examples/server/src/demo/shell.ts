@@ -3,8 +3,8 @@ import { relative, resolve } from "node:path";
 /** The directory in which the user ran `npm start`. npm changes the working directory to that of the package. */
 export const userFolder = process.env["INIT_CWD"] || process.cwd();
 
-/** Matches a word in which no character has a special meaning for a shell. */
-const SAFE_WORD = /^[\w./:=-]+$/;
+/** Matches a word in which no character has a special meaning for a shell. zsh expands a leading `=`. */
+const SAFE_WORD = /^(?!=)[\w./:=-]+$/;
 
 /** Quotes a shell argument if necessary. */
 export function quote(word: string): string {

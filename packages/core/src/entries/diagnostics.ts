@@ -1,4 +1,4 @@
-/** Logs errors as a server does, and tells which plugin's code is running. */
+/** Logs errors as a server does, quotes printed commands, and tells which plugin's code is running. */
 
 export { silentLogger } from "../logger.ts";
 export { onPluginCode, type PluginCodeListener, watchPluginCode } from "../plugin/watch-code.ts";
@@ -6,5 +6,6 @@ export { createRepeatFilter, type RepeatFilter } from "../repeat-filter.ts";
 export { currentCode, type PluginCode } from "../runtime/current-plugin.ts";
 export { describeError, formatCause } from "../runtime/format-cause.ts";
 export { assertSupportedNode } from "../runtime/node-version.ts";
+export { shellQuote } from "../runtime/shell-quote.ts";
 export { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";
 export { createLogger } from "../server/create-logger.ts";

@@ -10,6 +10,8 @@ import { getInstallAdvice } from "./install-advice.ts";
 import { getPackageName, suggestPlugin } from "./suggest-plugin.ts";
 import { getTypeScriptAdvice } from "./typescript-advice.ts";
 
+const PACKAGE_NAME = /^(?:@[\w.-]+\/[\w.-]|\w)[\w.-]*$/;
+
 /** The places where the server looks for the plugins of a configuration file. */
 export interface PluginSource {
   /** The absolute path of the configuration file. Paths and packages are resolved from its folder. */
@@ -70,6 +72,8 @@ function describeMissingPackage(specifier: string, folder: string): ImportProble
     return toNotFoundProblem(`${summary}; for a file in the same directory, write "./${specifier}"`);
   }
   const name = getPackageName(specifier);
+  // The name goes into a command that users paste.
+  if (!PACKAGE_NAME.test(name)) return toNotFoundProblem(`${summary}, and that isn't a valid package name`);
   // Don't simply advise `npm install`, because anyone can publish a package with the name of a private project.
   const advice = name.startsWith("@gatewright/")
     ? getInstallAdvice(name)

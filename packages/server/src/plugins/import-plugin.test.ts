@@ -65,6 +65,14 @@ describe("importPlugin(specifier, config, source)", () => {
     }
   });
 
+  it("prints no command for a name that a shell or npm would interpret", async () => {
+    for (const name of ["x;touch pasted;y", "@gatewright/$(touch pasted)", "--global"]) {
+      expect(await outcome(name))
+        .to.match(/isn't a valid package name$/)
+        .and.not.include("npm");
+    }
+  });
+
   it("returns advice for a missing file or package", async () => {
     expect(await outcome("./god.js")).to.equal("GW_PLUGIN_NOT_FOUND the file FOLDER/god.js does not exist");
     expect(await outcome("plugins/typed.ts")).to.equal(

@@ -1,4 +1,5 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import { isCustomGroup, isRecord } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
 import { applyChanges, type Change, CONTAINER_LISTS, type Fields, getAt, listChanges, type Path } from "./changes.ts";
@@ -6,23 +7,24 @@ import { applyChanges, type Change, CONTAINER_LISTS, type Fields, getAt, listCha
 type Resource = AdmissionRequest["resource"];
 
 /**
- * Formats a kubectl command for bash, in the namespace of `object`, if any. Non-string arguments are written as JSON.
+ * Formats a kubectl command for a shell, in the namespace of `object`, if any. Non-string arguments are written as JSON.
  */
 export function kubectl(object: AdmissionObject, args: readonly unknown[], input?: object): string {
   const { namespace } = object.metadata ?? {};
   const words = [...args, ...(namespace ? ["--namespace", namespace] : [])].map(quote);
-  return `kubectl ${words.join(" ")}${input === undefined ? "" : ` <<< ${quote(input)}`}`;
+  return `${input === undefined ? "" : `printf %s ${quote(input)} | `}kubectl ${words.join(" ")}`;
 }
 
-/** Quotes a word for bash, unless it only has characters that need no quoting. */
 function quote(value: unknown): string {
-  const text = typeof value === "string" ? value : JSON.stringify(value);
-  return /^[\w./:=@,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  return shellQuote(typeof value === "string" ? value : JSON.stringify(value));
 }
 
-/** Returns the name of a resource for kubectl, such as `service` or `widgets.example.com`. */
-export function toKubectlName({ group, resource }: Resource, { kind = "" }: AdmissionObject): string {
-  return isCustomGroup(group) ? `${resource}.${group}` : kind.toLowerCase();
+/** Returns the arguments that select an object, such as `service web` or `widgets.example.com web`. */
+export function toTarget({ group, resource }: Resource, object: AdmissionObject): string[] {
+  const type = isCustomGroup(group) ? `${resource}.${group}` : (object.kind ?? "").toLowerCase();
+  const name = getName(object);
+  // A Role can be named `--all`, which kubectl would take for an option.
+  return name.startsWith("-") ? [`${type}/${name}`] : [type, name];
 }
 
 export const getName = (object: AdmissionObject): string => object.metadata?.name ?? "";
@@ -51,7 +53,7 @@ export function toUpdateCommand(
   object: AdmissionObject,
   subResource?: string,
 ): string {
-  const target = [toKubectlName(resource, object), getName(object)];
+  const target = toTarget(resource, object);
   const changes = listChanges(oldObject, object);
   if (subResource === "scale") return kubectl(object, ["scale", ...target, "--replicas", changes[0]?.value ?? 1]);
   if (changes.length > 0 && changes.every(isImageChange)) {

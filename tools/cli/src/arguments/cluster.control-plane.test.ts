@@ -23,10 +23,33 @@ interface Review {
 
 describe("connecting to a cluster", () => {
   let cluster: CompanyCluster;
+  let slowLogin: Promise<string> | undefined;
   before(async () => {
     cluster = await startCompanyCluster();
+    // This only waits, so start it beside the comparisons with kubectl. Its test reports a failure.
+    slowLogin = expectUnregistered(withPlugin(admin(), {}, `echo ${DEVICE_CODE} >&2; sleep 31`));
+    slowLogin.catch(() => {});
   });
-  after(() => cluster?.stop());
+  after(async () => {
+    await Promise.allSettled([slowLogin]);
+    await cluster?.stop();
+  });
+
+  const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+  const labels = { "app.kubernetes.io/managed-by": "gatewright" };
+  const annotations = { [INSTALLATION_ANNOTATION]: "gatewright-system/gatewright" };
+  async function expectUnregistered(setup: Setup): Promise<string> {
+    const metadata = { name: "gatewright", labels, annotations };
+    await cluster.plane.request(path, { body: { metadata } });
+    const { exitCode, output } = await runInSetup(cluster, setup, [
+      ...toNodeCommand("../../dist/main.js"),
+      "unregister",
+    ]);
+    expect(exitCode, output).to.equal(0);
+    expect((await cluster.plane.request(`${path}/gatewright`)).status).to.equal(404);
+    return output;
+  }
+  const admin = () => ({ token: cluster.plane.token("admin") });
 
   /** Runs a command that prints SelfSubjectReviews as JSON. Returns its output, and what must agree. */
   async function observe(setup: Setup, command: string[], pattern: RegExp) {
@@ -67,21 +90,12 @@ describe("connecting to a cluster", () => {
   }
 
   describe("gatewright unregister", () => {
-    const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
-    const labels = { "app.kubernetes.io/managed-by": "gatewright" };
-    const annotations = { [INSTALLATION_ANNOTATION]: "gatewright-system/gatewright" };
-    async function expectUnregistered(setup: Setup): Promise<string> {
-      const metadata = { name: "gatewright", labels, annotations };
-      await cluster.plane.request(path, { body: { metadata } });
-      const { exitCode, output } = await runInSetup(cluster, setup, [
-        ...toNodeCommand("../../dist/main.js"),
-        "unregister",
-      ]);
-      expect(exitCode, output).to.equal(0);
-      expect((await cluster.plane.request(`${path}/gatewright`)).status).to.equal(404);
-      return output;
-    }
-    const admin = () => ({ token: cluster.plane.token("admin") });
+    // All these tests use the same webhook configuration.
+    before(() => Promise.allSettled([slowLogin]));
+
+    it("waits for a login that takes longer than a server would wait", async () => {
+      expect(await slowLogin).to.contain(DEVICE_CODE);
+    });
 
     it("works with an intermediate CA, a proxy and an MFA code, and doesn't draw over the prompt", async () => {
       // Progress would appear after a second.
@@ -89,11 +103,6 @@ describe("connecting to a cluster", () => {
       const env = { HTTPS_PROXY: cluster.proxies.addresses.http };
       const output = await expectUnregistered({ ...plugin, cluster: privateServer(cluster), env, types: "123456" });
       expect(output).to.match(/^MFA code: 123456\s+accepted/);
-    });
-
-    it("waits for a login that takes longer than a server would wait", async () => {
-      const output = await expectUnregistered(withPlugin(admin(), {}, `echo ${DEVICE_CODE} >&2; sleep 31`));
-      expect(output).to.contain(DEVICE_CODE);
     });
 
     it("works with a context without a user", async () => {

@@ -2,6 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { loadConfigFile } from "@gatewright/server";
+import { pasteCommand } from "@gatewright/test-helpers/paste-command";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
@@ -35,6 +36,21 @@ describe("gatewright certs create-client", () => {
       expect(users.map(({ name }) => name)).to.deep.equal([host]);
       expect((await stat(file)).mode & 0o777).to.equal(0o600);
     }
+  });
+
+  it("prints the API server's flag as one argument", async () => {
+    await folder.write("client.yaml", "deployment: { name: hook }");
+    const { err } = await run([
+      "create-client",
+      "-c",
+      "client.yaml",
+      "--output-dir",
+      "flag",
+      "--path",
+      "/etc/my files",
+    ]);
+    const { args } = pasteCommand(`kube-apiserver ${/--admission.*/.exec(err)?.[0]}`, "kube-apiserver");
+    expect(args).to.deep.equal(["--admission-control-config-file=/etc/my files/admission.yaml"]);
   });
 
   it("uses the Service in the namespace of --namespace", async () => {

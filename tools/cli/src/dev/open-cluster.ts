@@ -4,10 +4,10 @@ import { networkInterfaces, userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline/promises";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import { getInstallAdvice } from "@gatewright/server/program";
 import { type ClusterOptions, openCluster, type ServerIdentity, toConnectOptions } from "../arguments/cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { createSamples, type Samples } from "./samples.ts";
 

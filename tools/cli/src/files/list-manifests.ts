@@ -1,7 +1,8 @@
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine, shellQuote } from "../terminal/output.ts";
+import { oneLine } from "../terminal/output.ts";
 import { KUSTOMIZATION, readKustomization } from "./kustomization-file.ts";
 import { describeFileError } from "./read-regular-file.ts";
 
@@ -59,7 +60,8 @@ export async function listManifests(
   const hiddenFolders = new Set(allFiles.flatMap((file) => findHiddenFolder(root, file) ?? []));
   const chartFolders = allFiles.filter((file) => basename(file) === "Chart.yaml").map((file) => dirname(file));
   if (chartFolders.includes(root)) {
-    fail(`is a Helm chart: use helm template ${shellQuote(oneLine(path))} | gatewright review -`);
+    const argument = shellQuote(path.startsWith("-") ? `./${path}` : path);
+    fail(`is a Helm chart: use helm template ${oneLine(argument)} | gatewright review -`);
   }
 
   const candidates = allFiles.filter((file) => !isInsideAny(hiddenFolders, file) && !isInsideAny(chartFolders, file));

@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { AWKWARD_NAMES, pasteCommand } from "@gatewright/test-helpers/paste-command";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
@@ -94,6 +95,14 @@ describe("readManifests(terminal, paths, options)", () => {
     // A named hidden folder is read, and a named chart is an error.
     expect((await read(["k8s/.old"])).objects).to.deep.equal(["k8s/.old/x/b.yaml B"]);
     expect(await getError(["k8s/chart"])).to.match(/ is a Helm chart: use helm template /);
+  });
+
+  it("prints a command that passes a chart's folder as one argument, and not as an option", async () => {
+    for (const name of ["--post-renderer=x", ...AWKWARD_NAMES.filter((other) => !other.endsWith("\n"))]) {
+      await write({ [`${name}/Chart.yaml`]: "name: chart" });
+      const [command = ""] = /helm template .*(?= \| gatewright)/.exec(await getError([name])) ?? [];
+      expect(pasteCommand(command, "helm").args).to.deep.equal(["template", name.replace(/^-/, "./-")]);
+    }
   });
 
   it("follows links to files, but not to folders", async () => {

@@ -5,6 +5,7 @@ import { mkdir, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { describeWithGit } from "@gatewright/test-helpers/git";
+import { pasteCommand } from "@gatewright/test-helpers/paste-command";
 import { expect } from "chai";
 import { before, it } from "mocha";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
@@ -266,6 +267,8 @@ describeWithGit("gatewright review --old", () => {
     expect(await getError(repository(), "main")).to.equal(
       "--old main does not exist; for a git ref, use --old git:main\n",
     );
+    const [, flag] = (await getError(repository(), "x;touch pasted;y")).split(", use ");
+    expect(pasteCommand(`gatewright ${flag}`, "gatewright").args).to.deep.equal(["--old", "git:x;touch pasted;y"]);
     expect(await getError(repository(), "git:main", "-")).to.match(/--old FILE\n$/);
     git(folder.path(), "clone", "--quiet", "--depth=1", `file://${repository()}`, "shallow");
     expect(await getError(join(folder.path(), "shallow"), "git:origin/main")).to.match(

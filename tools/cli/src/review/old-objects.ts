@@ -3,13 +3,14 @@ import { mkdtemp, realpath, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative, resolve, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import type { SourceObject } from "@gatewright/simulator";
 import type { Changes } from "@gatewright/simulator/manifests";
 import { asString, getPath } from "@gatewright/simulator/unstructured";
 import { NoManifestsError } from "../files/list-manifests.ts";
 import type { Manifest, Manifests, ReadOptions } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine, shellQuote } from "../terminal/output.ts";
+import { oneLine } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkOutMergeBase } from "./git-checkout.ts";
 import { readObjects } from "./read-objects.ts";
@@ -138,7 +139,7 @@ async function readOldVersion(
       : resolve(cwd, source);
     const stats = await stat(root).catch(() => undefined);
     if (stats === undefined) {
-      const message = `--old ${source} does not exist; for a git ref, use --old git:${source}`;
+      const message = `--old ${source} does not exist; for a git ref, use --old ${shellQuote(`git:${source}`)}`;
       throw new CommandError(message, exitCodes.wrongUsage);
     }
     if (!stats.isDirectory() || paths.includes("-")) {

@@ -1,18 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { createColors, shellQuote, writeOutput } from "./output.ts";
-
-describe("shellQuote(text)", () => {
-  it("returns an argument that a shell passes on unchanged", () => {
-    for (const text of ["/a/b.yaml", "/my work/a", "it's", "$HOME", "a\nb", "`id`", "~", "a=b", ""]) {
-      const args = ["-c", `printf %s ${shellQuote(text)}`];
-      expect(execFileSync("sh", args, { encoding: "utf8" })).to.equal(text);
-    }
-    expect(shellQuote("/a/b.yaml")).to.equal("/a/b.yaml");
-  });
-});
+import { createColors, writeOutput } from "./output.ts";
 
 describe("writeOutput(terminal, format, data, render)", () => {
   it("aligns the columns of a table, even with coloured cells", async () => {

@@ -46,10 +46,6 @@ export const oneLine = (text: string): string =>
 export const formatJson = (value: unknown): string =>
   `${JSON.stringify(value, null, 2).replaceAll(/(##\w*)\[/g, String.raw`$1\u005b`)}\n`;
 
-/** Quotes an argument of a printed command if necessary, so that the user can paste the command into a shell. */
-export const shellQuote = (text: string): string =>
-  /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
-
 export interface Table {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
