@@ -198,6 +198,11 @@ const writeTests: Record<string, ClusterTest> = {
     await cluster.update(CONFIG_MAPS, theirs, { fieldManager: "somebody-else" });
     deepEqual(await apply({ shared: "3" }), { shared: "3", theirs: "1" });
   },
+  "checks the resourceVersion of an apply() only if the object exists": async (cluster, namespace) => {
+    const object = configMap(namespace, "a", {}, { resourceVersion: "1" });
+    await cluster.apply(CONFIG_MAPS, object, writer);
+    await expectRejection(cluster.apply(CONFIG_MAPS, object, writer), 409, "Conflict");
+  },
   "writes the first status only through the status subresource": async (cluster, namespace) => {
     const created = await cluster.create(INGRESSES, ingress(namespace), writer);
     const object = { ...ingress(namespace), status: INGRESS_STATUS };

@@ -210,8 +210,8 @@ export const NAIVE_RULES: Readonly<Record<string, Rule>> = {
   "every minute": [cronJob("0 * * * *"), cronJob("* * * * *"), ({ spec }) => spec.schedule.startsWith("*")],
 };
 
-/** Captures the object from a finding's command, `<<< '{…}'`, and the name from its key, `{ "equivalent <name>"`. */
-const EQUIVALENT_FINDING = /<<< '(.*?)'\n.*\{ "equivalent ([^"]+)"/s;
+/** Captures the object from a finding's command, `printf %s '{…}'`, and the name from its key, `{ "equivalent <name>"`. */
+const EQUIVALENT_FINDING = /printf %s '(.*?)' \| [^\n]*\n.*\{ "equivalent ([^"]+)"/s;
 
 /** Parses the tester's output, and returns the object of each `equivalent` finding by the finding's name. */
 export function listEquivalents({ failure, notes }: TesterOutput): Map<string, Any> {

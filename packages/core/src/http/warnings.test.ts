@@ -76,13 +76,13 @@ describe("truncateWarnings(warnings): string[]", () => {
     const texts = fc.oneof(
       fc.string({ unit: "binary", maxLength: 40 }),
       fc.string({ unit: "grapheme", minLength: 200, maxLength: 300 }),
-      fc.constantFrom("\n", "a\nb", "\u0000", "\ud800"),
+      fc.constantFrom("\n", "a\nb", "\u0000", "\v", "\ud800"),
     );
     fc.assert(
       fc.property(fc.array(texts, { maxLength: 30 }), (given) => {
         const sent = truncateWarnings(given);
         expect(shownByApiServer(sent)).to.deep.equal(sent);
-        expect(sent.length > 0).to.equal(given.some((text) => /[^\s\u0085]/u.test(text)));
+        expect(sent.length > 0).to.equal(given.some((text) => /[^\s\u0085]|[\v\f]/u.test(text)));
       }),
     );
   });

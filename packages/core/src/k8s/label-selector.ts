@@ -35,7 +35,7 @@ const SET = `\\s+(?<setOperator>in|notin)\\s*\\((?<list>[^()]*)\\)`;
 const REQUIREMENT = new RegExp(`^(?:!\\s*(?<absentKey>${KEY})|(?<key>${KEY})(?:${EQUALITY}|${SET})?)$`);
 
 /** A label key: an optional lowercase prefix such as `example.com/`, and a name of at most 63 characters. */
-const LABEL_KEY = new RegExp(`^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/)?(?=.{1,63}$)${NAME}$`);
+export const LABEL_KEY = new RegExp(`^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/)?(?=.{1,63}$)${NAME}$`);
 const LABEL_VALUE = new RegExp(`^(?:${NAME})?$`);
 const MAX_VALUE_LENGTH = 63;
 

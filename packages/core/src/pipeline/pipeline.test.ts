@@ -140,6 +140,49 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     expect(await getWarnings("robot")).to.deep.equal(["second"]);
   });
 
+  it("runs a hook with objectLabel only if the new or the old object has the label", async () => {
+    const on = { "v1/pods": ["*"] } as const;
+    const hooks = definePlugin({
+      name: "hooks",
+      validate: [
+        // Every JavaScript object inherits this key.
+        { on, objectLabel: "constructor", handle: (_request, { warn }) => warn("labeled") },
+        { on, handle: (_request, { warn }) => warn("all") },
+      ],
+    });
+    const labeled = { metadata: { labels: { constructor: "" } } };
+    const other = { metadata: { labels: { app: "web" } } };
+    const cases = [
+      ["CREATE", labeled, null, ["labeled", "all"]],
+      ["UPDATE", labeled, other, ["labeled", "all"]],
+      ["UPDATE", other, labeled, ["labeled", "all"]],
+      ["DELETE", null, labeled, ["labeled", "all"]],
+      ["UPDATE", other, { metadata: {} }, ["all"]],
+      ["CREATE", { metadata: { labels: null } }, null, ["all"]],
+    ] as const;
+    for (const [operation, object, oldObject, expected] of cases) {
+      const { warnings } = await reviewWith("validate", [hooks()], { operation, object, oldObject } as never);
+      expect(warnings, JSON.stringify([object, oldObject])).to.deep.equal(expected);
+    }
+  });
+
+  it("runs a mutator whose objectLabel an earlier plugin or hook adds", async () => {
+    const on = { "v1/pods": ["CREATE"] } as const;
+    const first = definePlugin({
+      name: "first",
+      mutate: { on, handle: ({ object }) => void (object.metadata.labels = { a: "" }) },
+    });
+    const second = definePlugin({
+      name: "second",
+      mutate: [
+        { on, objectLabel: "a", handle: ({ object }) => void (object.metadata.labels = { b: "" }) },
+        { on, objectLabel: "b", handle: (_request, { warn }) => warn("reached") },
+      ],
+    });
+    expect((await reviewWith("mutate", [first(), second()])).warnings).to.deep.equal(["reached"]);
+    expect((await reviewWith("mutate", [second()])).warnings).to.be.empty;
+  });
+
   it("applies the changes of a hook with alwaysApply in warn mode, but not under an exception", async () => {
     const isPatched = async ({ alwaysApply }: { alwaysApply: boolean }, entry: object) => {
       const ownerPlugin = definePlugin({

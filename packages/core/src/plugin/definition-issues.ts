@@ -65,7 +65,7 @@ type HookKeys<Written, Phase, AnyHook> = {
           : UnknownKey<
               Key,
               keyof AnyHook,
-              "on, handle, scope, sideEffects, exemptUsernames, mustReceive or alwaysApply"
+              "on, handle, scope, sideEffects, exemptUsernames, objectLabel, mustReceive or alwaysApply"
             >;
 };
 

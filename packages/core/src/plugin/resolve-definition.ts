@@ -1,7 +1,7 @@
 import { type ClusterAccess, type DeclaredRead, formatReadExample } from "../cluster/cluster.ts";
 import { deepFreeze } from "../json/freeze.ts";
 import { builtinGroups, builtinResources, isCustomGroup } from "../k8s/builtin-resources.ts";
-import { findLabelSelectorIssues, NAMESPACE_NAME } from "../k8s/label-selector.ts";
+import { findLabelSelectorIssues, LABEL_KEY, NAMESPACE_NAME } from "../k8s/label-selector.ts";
 import {
   formatResourceKey,
   type PolicyRule,
@@ -30,6 +30,7 @@ interface ResolvedHook {
   readonly alwaysApply: boolean;
   readonly mustReceive: Required<MustReceive>;
   readonly exemptUsernames: readonly string[];
+  readonly objectLabel: string | undefined;
 }
 
 const operationsSchema = {
@@ -82,6 +83,15 @@ const usernamesSchema = {
     errorMessage: "must be a full username, not a group or a wildcard: system:serviceaccount:shop:deployer",
   },
 };
+
+const labelKeySchema = {
+  type: "string",
+  pattern: LABEL_KEY.source,
+  errorMessage: 'must be the key of a label, without a value, such as "example.com/protected"',
+};
+
+/** The subresources whose requests have the whole object. Others have a Scale or an Eviction, for example. */
+const LABELED_SUBRESOURCES = ["status", "finalize", "resize", "ephemeralcontainers", "approval"];
 
 const mustReceiveSchema = {
   ...closedObjectSchema,
@@ -184,12 +194,16 @@ export function resolveHook(
 ): ResolvedHook {
   const on = evaluate(`${path}.on`, hook.on, config, onSchema, issues) ?? {};
   const isMutator = path.startsWith("mutate");
+  const objectLabel = evaluate(`${path}.objectLabel`, hook.objectLabel, config, labelKeySchema, issues);
   for (const [key, operations = []] of Object.entries(on)) {
     const location = `${path}.on["${key}"]`;
     const { problem, severity } = findMissingWildcard(key) ?? findKeyIssue(key) ?? {};
     if (severity === "warning") warnings.push(`${location}: ${problem}`);
     const issue = severity === "error" ? problem : findRuleIssue(key, operations, { isMutator, scope: hook.scope });
     if (issue !== undefined) issues.push(`${location}: ${issue}`);
+    else if (objectLabel !== undefined && selectsUnlabeledRequests(key, operations)) {
+      issues.push(`${location}: selects requests that lack the object's labels: move it to a hook without objectLabel`);
+    }
   }
   const { exemptUsernames, mustReceive } = hook;
   const exempt = evaluate(`${path}.exemptUsernames`, exemptUsernames, config, usernamesSchema, issues);
@@ -211,7 +225,14 @@ export function resolveHook(
     alwaysApply: hook.alwaysApply === true,
     mustReceive: { resources, namespaces },
     exemptUsernames: exempt ?? [],
+    objectLabel,
   };
+}
+
+/** Returns whether an entry in a hook's `on` selects requests that would skip `objectLabel` for every object. */
+function selectsUnlabeledRequests(key: string, operations: readonly string[]): boolean {
+  const { subresource } = parseResourcePattern(key) ?? {};
+  return operations.includes("CONNECT") || (subresource !== undefined && !LABELED_SUBRESOURCES.includes(subresource));
 }
 
 /** Checks the operations and the scope of one entry in a hook's `on`. */

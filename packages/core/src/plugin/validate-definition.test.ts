@@ -102,7 +102,7 @@ describe("findPluginIssues(plugin)", () => {
     "a hook without a handler": [{ validate: { on: {} } }, 'validate: "handle" is missing'],
     "an unknown key of a hook": [
       { validate: { ...hook, rules: [] } },
-      'validate.rules: unknown key "rules"; known keys: on, scope, sideEffects, handle, alwaysApply, mustReceive, exemptUsernames',
+      'validate.rules: unknown key "rules"; known keys: on, scope, sideEffects, handle, alwaysApply, mustReceive, exemptUsernames, objectLabel',
     ],
     "an issue in a list of hooks": [
       { validate: [hook, { ...hook, handle: 1 }] },

@@ -17,6 +17,7 @@ const hookSchema = {
     alwaysApply: { type: "boolean" },
     mustReceive: validatedLater,
     exemptUsernames: validatedLater,
+    objectLabel: validatedLater,
   },
 };
 

@@ -3,6 +3,7 @@ import { chooseLabels, listRequirements, NAME_LABEL } from "../k8s/label-selecto
 import { formatResourceKey } from "../k8s/resource.ts";
 import { matchesAnyRule, type Rule } from "../k8s/rule.ts";
 import { stripCommentsAndStrings } from "../webhook/cel.ts";
+import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions } from "../webhook/exceptions.ts";
 import { listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -16,10 +17,16 @@ export interface UntestedPlugin {
   readonly reason: string;
 }
 
-/** Returns the sample requests with the namespace and the labels that the selectors of a webhook need. */
-export function listSamples(options: Readonly<RegistrationOptions>): AdmissionRequest[] {
+/** Returns the sample requests with the namespace and the labels that a webhook's selectors and hooks need. */
+export function listSamples(
+  options: Readonly<RegistrationOptions> & Pick<WebhookEndpoint, "labeledRules">,
+): AdmissionRequest[] {
   const namespaceRequirements = listRequirements(options.namespaceSelector);
-  const objectRequirements = listRequirements(options.objectSelector);
+  const hookLabels = (options.labeledRules ?? []).flatMap(({ objectLabel }) => objectLabel ?? []);
+  const objectRequirements = [
+    ...listRequirements(options.objectSelector),
+    ...hookLabels.map((key) => ({ key, operator: "Exists" })),
+  ];
   return sampleRequests.map((request) => {
     const isNamespace = request.resource.resource === "namespaces";
     const namespaceLabels = chooseLabels(namespaceRequirements, { [NAME_LABEL]: request.namespace ?? "" });

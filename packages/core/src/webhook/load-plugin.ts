@@ -15,6 +15,7 @@ import type { Phase } from "./endpoint.ts";
 import { loadExceptions } from "./exceptions.ts";
 import { joinHooks } from "./join-hooks.ts";
 import type { LoadedHook, LoadedPlugin } from "./loaded-plugin.ts";
+import { hasObjectLabel } from "./object-label.ts";
 import {
   type Enforcement,
   type PluginEntry,
@@ -104,9 +105,9 @@ function loadHooks(
   const declared = definition[phase];
   const hooks = [declared ?? []].flat().map((hook, index) => {
     const path = Array.isArray(declared) ? `${phase}[${index}]` : phase;
-    const { exemptUsernames: usernames, ...resolved } = resolveHook(path, hook, config, findings);
-    const handle = skipUsers(usernames, hook.handle.bind(hook));
-    return { ...resolved, exemptions: [{ rules: resolved.rules, usernames }], handle };
+    const { exemptUsernames: usernames, objectLabel, ...resolved } = resolveHook(path, hook, config, findings);
+    const handle = skipUsers(usernames, skipUnlabeled(objectLabel, hook.handle.bind(hook)));
+    return { ...resolved, exemptions: [{ rules: resolved.rules, usernames, objectLabel }], handle };
   });
   return joinHooks(hooks);
 }
@@ -116,6 +117,13 @@ function skipUsers(usernames: readonly string[], handle: AnyHook["handle"]): Any
   if (usernames.length === 0) return handle;
   return (request, context) =>
     usernames.includes((request as AdmissionRequest).userInfo.username ?? "") ? undefined : handle(request, context);
+}
+
+/** Wraps a handler so that it's only called for objects with a label, which an earlier mutator may have added. */
+function skipUnlabeled(label: string | undefined, handle: AnyHook["handle"]): AnyHook["handle"] {
+  if (label === undefined) return handle;
+  return (request, context) =>
+    hasObjectLabel(request as AdmissionRequest, label) ? handle(request, context) : undefined;
 }
 
 /** Validates a plugin's configuration against its schema and its `checkConfig`, and freezes it. */

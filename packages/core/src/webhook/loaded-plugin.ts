@@ -21,10 +21,11 @@ export interface LoadedHook {
   readonly alwaysApply: boolean;
   /** Requests that the registration must not exclude. */
   readonly mustReceive: Required<MustReceive>;
-  /** The rules of each declared hook, and the users for whom this hook is not called. */
+  /** The rules of each declared hook, the users for whom it is not called, and the label that it needs. */
   readonly exemptions: readonly {
     readonly rules: readonly Rule[];
     readonly usernames: readonly string[];
+    readonly objectLabel?: string | undefined;
   }[];
   /** Missing if this hook joins several. */
   readonly handle?: AnyHook["handle"];

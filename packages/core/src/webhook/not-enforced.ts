@@ -20,10 +20,11 @@ export function findAddedResources(plugins: readonly LoadedPlugin[], phase: "mut
   return plugins
     .filter(({ enforcement }) => enforcement !== "enforce")
     .map((plugin) => {
-      const added = listSelections(plugin, phase).flatMap(({ rules, usernames }) => {
-        // An enforced hook doesn't cover the requests of users that only it exempts.
+      const added = listSelections(plugin, phase).flatMap(({ rules, usernames, objectLabel }) => {
+        // An enforced hook doesn't cover the requests of users that only it exempts, or objects without its label.
         const coveringRules = enforced
           .filter((other) => other.usernames.every((username) => usernames.includes(username)))
+          .filter((other) => other.objectLabel === undefined || other.objectLabel === objectLabel)
           .flatMap((other) => other.rules);
         return rules
           .flatMap(listRequests)

@@ -37,6 +37,13 @@ describe("a request in an API version that the plugin doesn't select", () => {
     });
   }
 
+  it("is an error of a hook with objectLabel only if the object has the label", async () => {
+    const plugins = [definePlugin({ name: "labeled", validate: { on, objectLabel: "a", handle() {} } })()];
+    expect(await send(widgetV1, { plugins })).to.include({ result: "allowed" });
+    const labeled = { ...widgetV1, object: { metadata: { labels: { a: "b" } } } };
+    expect(await send(labeled, { plugins })).to.include({ result: "HTTP 500" });
+  });
+
   it("is an error for an Event in the other API group", async () => {
     expect(await send(toRequest("events.k8s.io", "v1", "events"))).to.include({ result: "HTTP 500" });
   });

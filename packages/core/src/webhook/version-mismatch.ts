@@ -3,6 +3,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { getAttributes, matchesRule, type RequestAttributes, type Rule } from "../k8s/rule.ts";
 import type { Phase } from "./endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "./loaded-plugin.ts";
+import { hasObjectLabel } from "./object-label.ts";
 
 /** Events are the only resource that the API server serves in two API groups. */
 const EVENT_GROUPS = ["", "events.k8s.io"];
@@ -23,7 +24,7 @@ export function findVersionMismatches(
   return unmatched.flatMap((plugin) => {
     const hook = plugin[phase];
     const rule = hook?.exemptions
-      .filter(({ usernames }) => !usernames.includes(username))
+      .filter(({ usernames, objectLabel }) => !usernames.includes(username) && hasObjectLabel(request, objectLabel))
       .flatMap(({ rules }) => rules)
       .find((candidate) => matchesInAnyVersion(candidate, attributes));
     if (hook === undefined || rule === undefined) return [];

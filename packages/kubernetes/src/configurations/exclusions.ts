@@ -33,6 +33,9 @@ interface GroupResource {
   readonly scope?: "Cluster" | "Namespaced";
 }
 
+/** A rule with the `objectLabel` of its hook. */
+type LabeledRule = NonNullable<WebhookEndpoint["labeledRules"]>[number];
+
 const NAMESPACES: GroupResource = { group: "", resource: "namespaces", scope: "Cluster" };
 
 const LEASES: GroupResource = {
@@ -151,6 +154,7 @@ export function toMatchConditions(endpoint: WebhookEndpoint, installation: Insta
     ...excludeNamespaces(endpoint, installation),
     ...excludeRecoveryResources(endpoint, installation),
     ...excludeKubelets(endpoint),
+    ...excludeUnlabeledObjects(endpoint.labeledRules),
     ...excludeExemptUsers(endpoint.exempt),
     ...excludeOwnRoles(endpoint, installation),
     ...excludeApiServer(endpoint),
@@ -222,6 +226,11 @@ function excludeApiServer({ rules }: WebhookEndpoint): MatchCondition[] {
   return [{ name: "gatewright-not-apiserver", expression: 'request.userInfo.username != "system:apiserver"' }];
 }
 
+/** Returns the match condition that excludes objects without a hook's label, unless another hook needs the request. */
+function excludeUnlabeledObjects(rules: readonly LabeledRule[] | undefined): MatchCondition[] {
+  return rules === undefined ? [] : [{ name: "gatewright-object-labels", expression: celAny(celSelections(rules)) }];
+}
+
 /** Returns the match condition that excludes the requests of exempt users, unless another hook needs the request. */
 function excludeExemptUsers(exempt: WebhookEndpoint["exempt"] = []): MatchCondition[] {
   if (exempt.length === 0) return [];
@@ -229,9 +238,9 @@ function excludeExemptUsers(exempt: WebhookEndpoint["exempt"] = []): MatchCondit
   const sharedRules = exempt[0]?.except.filter((rule) => exempt.every(({ except }) => except.includes(rule))) ?? [];
   const groups = exempt.map(({ usernames, except }) => {
     const ownRules = except.filter((rule) => !sharedRules.includes(rule));
-    return celAny([`!(${celFieldIn("userInfo.username", usernames)})`, ...ownRules.map(celMatchesRule)]);
+    return celAny([`!(${celFieldIn("userInfo.username", usernames)})`, ...celSelections(ownRules)]);
   });
-  const expression = celAny([groups.join(" && "), ...sharedRules.map(celMatchesRule)]);
+  const expression = celAny([groups.join(" && "), ...celSelections(sharedRules)]);
   return [{ name: "gatewright-not-exempt-users", expression }];
 }
 
@@ -296,6 +305,27 @@ function celResourceIn(resources: readonly GroupResource[]): string {
       return `${inGroup} && request.resource.resource == ${toCelString(resource)}`;
     })
     .join(" || ");
+}
+
+/** Returns CEL expressions of which one is true if a rule matches the request, and an object has the rule's label. */
+function celSelections(rules: readonly LabeledRule[]): string[] {
+  return [...Map.groupBy(rules, ({ objectLabel }) => objectLabel)].flatMap(([label, group]) => {
+    const matches = group.map(celMatchesRule);
+    return label === undefined ? matches : `${celAny(matches)} && ${celHasLabel(label)}`;
+  });
+}
+
+/** Returns a CEL expression that is true if the new or the old object has a label, and that can't fail. */
+function celHasLabel(label: string): string {
+  return celAny(
+    ["object", "oldObject"].map(
+      (object) =>
+        // A field can also be null, if another webhook has patched a custom resource.
+        `${object} != null && has(${object}.metadata) && ${object}.metadata != null && ` +
+        `has(${object}.metadata.labels) && ${object}.metadata.labels != null && ` +
+        `${toCelString(label)} in ${object}.metadata.labels`,
+    ),
+  );
 }
 
 /** Returns a CEL expression that is true if a rule matches the request, in any version that it can be converted to. */

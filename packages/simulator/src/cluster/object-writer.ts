@@ -85,11 +85,10 @@ export class ObjectWriter {
   /** Creates or updates an object with server-side apply. */
   apply(served: FakeResource, sent: KubernetesObject, fieldManager: string): KubernetesObject {
     const desired = copyJson(sent);
-    const { name = "", namespace, resourceVersion } = desired.metadata;
+    const { name = "", namespace } = desired.metadata;
     const live = this.#store.get(served.id, name, namespace);
-    if (live === undefined && resourceVersion !== undefined) {
-      throw conflict(served.groupResource, name, "there is no such object");
-    }
+    // An apply that creates the object ignores its resourceVersion.
+    if (live === undefined) delete desired.metadata.resourceVersion;
     const getLastAppliedKey = ({ metadata }: KubernetesObject) =>
       `${metadata.uid} ${served.subresource} ${fieldManager}`;
     const saved =

@@ -1,7 +1,8 @@
 import type { AdmissionRequest } from "@gatewright/core";
-import { isRecord, toCompactObject } from "@gatewright/core/k8s";
+import { isRecord } from "@gatewright/core/k8s";
 import { Environment } from "@marcbachmann/cel-js";
 import type { ParsedCondition } from "./interceptors.ts";
+import { listObjectLabels, OBJECT_LABELS_CONDITION } from "./object-labels.ts";
 
 /**
  * Data that can be different in a cluster. A match condition that depends on such data evaluates to `maybe`.
@@ -30,7 +31,7 @@ export type ConditionsResult =
  * `has(object.metadata)` or `oldObject == null`.
  */
 const KNOWN_OBJECT_READS =
-  /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|\s*[!=]= *null)/g;
+  /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|(?:\.metadata)?\s*[!=]= *null)/g;
 const ALL_OBJECT_READS = /\b(?:object|oldObject)\b/g;
 /** Matches the variables that hold objects, but not fields of the same name, such as `object.spec.params`. */
 const OBJECT_VARIABLE = /(?<!\.\??)\b(?:object|oldObject|namespaceObject|params|variables)\b/;
@@ -108,11 +109,11 @@ function evaluate(
     const result: unknown = compile(expression)(variables);
     if (result === true) return { answer: "yes" };
     if (result !== false) return toMaybe("does not return a boolean");
-    return {
-      answer: "no",
-      reason: `the match condition ${name} excludes the request: ${expression}`,
-      excludedBy: name,
-    };
+    const cause =
+      name === OBJECT_LABELS_CONDITION
+        ? `the object lacks the label that a hook names in objectLabel (${listObjectLabels({ name, expression }).join(", ")})`
+        : expression;
+    return { answer: "no", reason: `the match condition ${name} excludes the request: ${cause}`, excludedBy: name };
   } catch (error) {
     const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
     // Parse the fixed message of cel-js, because its error has a code but no field with the missing key.
@@ -154,5 +155,6 @@ function toCel(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(toCel);
   if (!isRecord(value)) return value;
   const entries = Object.entries(value).filter(([, member]) => member !== undefined);
-  return toCompactObject(entries.map(([key, member]) => [key, toCel(member)]));
+  // cel-js finds the type of an object by its `constructor`, which a label of that name would hide.
+  return new Map(entries.map(([key, member]) => [key, toCel(member)]));
 }

@@ -67,11 +67,13 @@ async function tryDeleteCollection(
   if (!(await attempt.send(namelessDeletion, toStored(object))).allowed) return undefined;
   const user = describeUser(attempt.request);
   const collection = toCollectionPath(resource, object.metadata?.namespace);
+  // The name of a Role can contain the separators of a selector and of a query, and would then select another object.
+  const name = encodeURIComponent(getName(object).replaceAll(/[\\,=]/g, "\\$&"));
   return {
     key: "deletecollection",
     permissions: `deletecollection ${resource.resource}`,
     story: `${user} cannot delete the ${describeObject(object)} by its name, but as an item of a collection`,
-    commands: [kubectl({}, ["delete", "--raw", `${collection}?fieldSelector=metadata.name=${getName(object)}`])],
+    commands: [kubectl({}, ["delete", "--raw", `${collection}?fieldSelector=metadata.name=${name}`])],
     advice: ["Such a request has no request.name. Read oldObject.metadata.name."],
   };
 }

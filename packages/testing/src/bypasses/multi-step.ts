@@ -13,7 +13,7 @@ import {
   setAt,
   toFieldName,
 } from "../objects/changes.ts";
-import { getName, kubectl, toKubectlName, toUpdateCommand } from "../objects/commands.ts";
+import { kubectl, toTarget, toUpdateCommand } from "../objects/commands.ts";
 import { toDefaulted } from "../objects/shapes.ts";
 import {
   type Attempt,
@@ -95,7 +95,7 @@ async function findTerminatingUpdate(
     story: "add a finalizer, delete the object",
     commands: [
       toUpdateCommand(resource, stored, withFinalizer),
-      kubectl(stored, ["delete", toKubectlName(resource, stored), getName(stored), "--wait=false"]),
+      kubectl(stored, ["delete", ...toTarget(resource, stored), "--wait=false"]),
       toUpdateCommand(resource, terminating, object),
     ],
     advice: [

@@ -12,7 +12,7 @@ import {
   type Path,
   toFieldName,
 } from "../objects/changes.ts";
-import { getName, kubectl, toCreateCommand, toKubectlName, toUpdateCommand } from "../objects/commands.ts";
+import { kubectl, toCreateCommand, toTarget, toUpdateCommand } from "../objects/commands.ts";
 import { findWriters } from "../objects/fields.ts";
 import { createValidator, isValidUpdate } from "../objects/validation.ts";
 import {
@@ -107,7 +107,7 @@ async function tryUnprotection(
 
   const commands = [toUpdateCommand(resource, stored, unprotected, subResource)];
   if (target === null || changed === null) {
-    commands.push(kubectl(stored, ["delete", toKubectlName(resource, stored), getName(stored), "--wait=false"]));
+    commands.push(kubectl(stored, ["delete", ...toTarget(resource, stored), "--wait=false"]));
   } else {
     // Opting out of a rule is not a bypass, unless the changed object can get its label back.
     const restored = await sendWrite(attempt, changed, copyFields(changed, changes, stored));

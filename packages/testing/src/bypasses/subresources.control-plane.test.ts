@@ -32,7 +32,7 @@ describe("PluginTester: kubectl commands for subresources, on a real API server"
         ...object,
         metadata: { name: `subresource-${index}` },
       });
-      const [create, send] = failure.match(/(?<=^ +)kubectl .*/gm) ?? [];
+      const [create, send] = failure.match(/(?<=^ +)(?:printf|kubectl) .*/gm) ?? [];
       expect(await run(create)).to.equal(null);
       expect((await run(send))?.message).to.include(`failed calling webhook "rule-${index}.example.com"`);
     });

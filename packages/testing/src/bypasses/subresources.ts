@@ -1,14 +1,7 @@
 import { type AdmissionObject, type AdmissionRequest, builtinResources } from "@gatewright/core";
 import { toScale } from "../admission/subresources.ts";
 import { type Fields, listAt, setAt } from "../objects/changes.ts";
-import {
-  getName,
-  kubectl,
-  toCollectionPath,
-  toEvictCommand,
-  toKubectlName,
-  toUpdateCommand,
-} from "../objects/commands.ts";
+import { getName, kubectl, toCollectionPath, toEvictCommand, toTarget, toUpdateCommand } from "../objects/commands.ts";
 import { toEviction, type Variant, withDummyAnnotation } from "./attempt.ts";
 import type { CustomFields } from "./custom-fields.ts";
 
@@ -92,7 +85,7 @@ function createSubresourceRequest(
     case "eviction":
       return { operation: "CREATE", object: toEviction(stored), command: toEvictCommand(toEviction(stored)) };
     case "scale": {
-      const command = kubectl(stored, ["scale", toKubectlName(resource, stored), name, "--replicas", 2]);
+      const command = kubectl(stored, ["scale", ...toTarget(resource, stored), "--replicas", 2]);
       return { operation: "UPDATE", object: toScale(stored, 2, 1), oldObject: toScale(stored, 1, 1), command };
     }
     case "ephemeralcontainers":

@@ -2,6 +2,7 @@ import { type ClusterSource, ConfigurationError, GatewrightError, type Plugin } 
 import { type DefaultExclusion, loadWebhooks } from "@gatewright/core/config";
 import { isDryRun, NAME_LABEL, toResourceKey } from "@gatewright/core/k8s";
 import { createPipeline } from "@gatewright/core/review";
+import { OBJECT_LABELS_CONDITION } from "@gatewright/simulator";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { PLUGINS_WEBHOOK, type SkippedWebhook } from "../admission/admit.ts";
 import { findProblem, matchesText, type Problem } from "./assertions.ts";
@@ -24,6 +25,9 @@ const EXCLUSIONS_BY_CONDITION = new Map<string, DefaultExclusion>([
   ["gatewright-not-leases", "leases"],
   ["gatewright-not-reviews", "reviews"],
 ]);
+
+/** The match conditions for `exemptUsernames` and `objectLabel`, which are the plugin's own ways to allow a request. */
+const HOOK_CONDITIONS = ["gatewright-not-exempt-users", OBJECT_LABELS_CONDITION];
 
 /**
  * Runs one test case of a plugin, as a dry run and as a real request.
@@ -57,8 +61,7 @@ async function findNotCalledProblem(
   if (run.wasCalled) return undefined;
   const excluded = run.real.skipped.find(({ field }) => field !== "rules");
   if (excluded === undefined) return explainNotCalled(factory(testCase.config), testCase, run.real.status?.message);
-  // `exemptUsernames` is the plugin's own way to allow a request.
-  const isExempt = testCase.list === "allows" && excluded.excludedBy === "gatewright-not-exempt-users";
+  const isExempt = testCase.list === "allows" && HOOK_CONDITIONS.includes(excluded.excludedBy ?? "");
   return isExempt ? undefined : explainExclusion(testCase, excluded, run.ownNamespace);
 }
 

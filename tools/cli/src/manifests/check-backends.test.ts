@@ -23,6 +23,7 @@ describe("gatewright manifests with a plugin that calls a Service", () => {
       validate: "validate: hook",
       mutate: "mutate: hook",
       both: "mutate: hook, validate: hook",
+      labeled: 'validate: { ...hook, objectLabel: "a" }',
       exempting: 'validate: { ...hook, exemptUsernames: ["system:kube-controller-manager"] }',
     };
     for (const [name, body] of Object.entries(bodies)) {
@@ -91,6 +92,7 @@ export default defineConfig({ deployment: {}, webhooks: { "a.example.com": { plu
     "the API server": { plugins: [calls("https://kubernetes.default.svc")] },
     "an injector that also validates": { plugins: [{ ...scanner, plugin: "./both.mjs" }] },
     "a validator that exempts users": { plugins: [{ ...scanner, plugin: "./exempting.mjs" }] },
+    "a validator for labeled Pods": { plugins: [{ ...scanner, plugin: "./labeled.mjs" }] },
     "a registry's name": { plugins: [calls("registry.security.svc:5000/")] },
     "the etcd guard beside a rule for Pods": { plugins: [guard, { plugin: "@gatewright/plugin-run-as-nonroot" }] },
   };

@@ -1,4 +1,4 @@
-import { describeServer, type PluginEntry, type WebhookOptions } from "@gatewright/core";
+import { describeServer, type PluginEntry, type WebhookEndpoint, type WebhookOptions } from "@gatewright/core";
 import { createIssue, type LocatedIssue, withPlugins } from "@gatewright/core/config";
 import { listRequirements, matchesLabels, matchesRule, NAME_LABEL } from "@gatewright/core/k8s";
 import type { InspectedConfigFile } from "@gatewright/server/config";
@@ -62,9 +62,13 @@ function failsClosedIn(namespace: string, webhook: WebhookOptions, entry: Plugin
   );
 }
 
-/** Returns whether a webhook validates the new Pods of all users, and mutates none. */
+/** Returns whether a webhook validates all new Pods of all users, and mutates none. */
 async function validatesNewPods(name: string, webhook: WebhookOptions): Promise<boolean> {
   const { endpoints } = await describeServer({ webhooks: { [name]: webhook } });
   const forPods = endpoints.filter(({ rules }) => rules.some((rule) => matchesRule(rule, POD_CREATION)));
-  return forPods.length > 0 && forPods.every(({ phase, exempt }) => phase === "validate" && exempt === undefined);
+  const validatesAll = ({ phase, exempt, labeledRules, rules }: WebhookEndpoint) =>
+    phase === "validate" &&
+    exempt === undefined &&
+    (labeledRules ?? rules).some((rule) => !("objectLabel" in rule) && matchesRule(rule, POD_CREATION));
+  return forPods.length > 0 && forPods.every(validatesAll);
 }

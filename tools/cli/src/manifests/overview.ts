@@ -1,6 +1,7 @@
 import type { LabelSelector, MatchCondition, PolicyRule, Rule, ServerDescription } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
+import { listObjectLabels, OBJECT_LABELS_CONDITION } from "@gatewright/simulator";
 import { oneLine } from "../terminal/output.ts";
 import type { Installation, Permission } from "./installation.ts";
 
@@ -137,6 +138,10 @@ function formatConditions(conditions: readonly MatchCondition[]): string[] {
 /** Describes what a built-in match condition excludes. Returns undefined for a user's condition. */
 function describeExclusion({ name, expression }: MatchCondition): string | undefined {
   if (Object.hasOwn(BUILTIN_EXCLUSIONS, name)) return BUILTIN_EXCLUSIONS[name];
+  if (name === OBJECT_LABELS_CONDITION) {
+    const labels = listObjectLabels({ name, expression }).join(" or ");
+    return `objects without the label ${labels}, where only hooks for that label match`;
+  }
   if (name !== "gatewright-not-system-namespaces") return undefined;
   // Take the list from an expression such as `… in ["kube-system", "kube-node-lease"]`.
   const namespaces = /in \[(.*?)\]/.exec(expression)?.[1];

@@ -1,4 +1,4 @@
-import type { Interceptor } from "@gatewright/simulator";
+import { type Interceptor, listObjectLabels } from "@gatewright/simulator";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import { createExampleRequest, findMissingField, formatRequest, type Request } from "../request.ts";
 import { isValidating } from "../webhooks.ts";
@@ -54,6 +54,8 @@ export const conditionChecks: readonly Check[] = [
       for (const interceptor of interceptors.filter(isValidating)) {
         for (const condition of interceptor.matchConditions) {
           const { name, expression, pointer } = condition;
+          // A condition for `objectLabel` only excludes what the plugins would ignore anyway.
+          if (listObjectLabels(condition).length > 0) continue;
           // Ignore a namespace's name label, which users can't change.
           if (!USER_CONTROLLED_METADATA.test(expression.replaceAll(NAMESPACE_NAME_LABEL_ACCESS, ""))) continue;
           const description = `has the match condition ${name}, which uses labels or annotations that users can set`;
