@@ -57,6 +57,12 @@ export function getOwnership({ metadata }: NamespaceObject): Ownership {
   }
 }
 
+/** Returns the owners and members in a namespace's annotations, or none if it isn't owned. */
+export function listTenants(namespace: NamespaceObject): Pick<OwnedNamespace, "owners" | "members"> {
+  const ownership = getOwnership(namespace);
+  return ownership.state === "owned" ? ownership : { owners: [], members: [] };
+}
+
 function parseNames(annotation: string, text: string | undefined): readonly string[] {
   const toError = (problem: string) => new Error(`annotation ${annotation} is invalid: ${problem}`);
   if (text === undefined) throw toError("it is missing");

@@ -25,8 +25,10 @@ export async function getServerOptions(demo: Demo): Promise<{ options: ServerOpt
     // Ctrl-C stops the server at once. In a cluster, this would drop requests at every restart.
     shutdown: { gracePeriodSeconds: 0 },
   };
-  if (demo.cluster) options.cluster = () => connectCluster(demo.cluster);
-  if (demo.leaderElection) options.leaderElection = demo.leaderElection;
+  const { cluster, leaderElection } = demo;
+  // Keep the plugins' own objects beside the Leases, instead of in the namespace of the user's context.
+  if (cluster) options.cluster = async () => ({ ...(await connectCluster(cluster)), ...leaderElection });
+  if (leaderElection) options.leaderElection = leaderElection;
   const port = await probePort(0);
   return { options: withInspector(options, port), inspectorUrl: `http://127.0.0.1:${String(port)}` };
 }

@@ -145,3 +145,12 @@ describe("findClusterWriters(objects)", () => {
     ]);
   });
 });
+
+describe("formatClusterWriters(writers)", () => {
+  it("escapes the characters of a name that end a comment in YAML 1.1, or control a terminal", () => {
+    const name = "a\u0085- eve\u2028- eve\u009b2K\u202e";
+    const text = formatClusterWriters({ administrators: [{ name, reason: "" }], controllers: [] });
+    expect(text).to.match(/^[ -~\n]*$/);
+    expect(parse(text).administrators).to.deep.equal([name]);
+  });
+});

@@ -1,3 +1,4 @@
+import { toUnicodeEscape } from "../users.ts";
 import type { ClusterWriter, ClusterWriters } from "./find-cluster-writers.ts";
 
 const HEADER = `\
@@ -16,8 +17,12 @@ export function formatClusterWriters({ administrators, controllers }: ClusterWri
 function formatOption(key: string, writers: readonly ClusterWriter[]): string {
   const hasNoActiveEntry = writers.every(({ problem }) => problem !== undefined);
   const lines = writers.map(({ name, reason, problem }) => {
-    // JSON strings are valid YAML, so this quotes any name safely.
-    const line = `- ${JSON.stringify(name)} # ${sanitizeComment(reason)}`;
+    // JSON strings are valid YAML. Also escape the other characters that end a line in YAML 1.1, or control a terminal.
+    const quoted = JSON.stringify(name).replaceAll(
+      /[\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2060-\u2069]/g,
+      toUnicodeEscape,
+    );
+    const line = `- ${quoted} # ${sanitizeComment(reason)}`;
     return problem === undefined ? `  ${line}\n` : `  # ${line}, but ${sanitizeComment(problem)}\n`;
   });
   return `${key}:${hasNoActiveEntry ? " []" : ""}\n${lines.join("")}`;

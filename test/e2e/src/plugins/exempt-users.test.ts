@@ -2,6 +2,7 @@ import { definePlugin, describeServer, type Plugin, type WebhookOptions } from "
 import { webhookConfigurations } from "@gatewright/kubernetes";
 import namespaceQuota from "@gatewright/plugin-namespace-quota";
 import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
+import protectedObjects from "@gatewright/policies/protected-objects";
 import replicaQuota from "@gatewright/policies/replica-quota";
 import requiredLabels from "@gatewright/policies/required-labels";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
@@ -11,6 +12,7 @@ import { after, before, describe, it } from "mocha";
 const CONFIGURATIONS = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
 const CORE = "/api/v1/namespaces/default";
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
+const LABEL = "gatewright.dev/protected";
 const metadata = { generateName: "a-" };
 const spec = { containers: [{ name: "web", image: "nginx" }] };
 
@@ -38,6 +40,13 @@ const REQUESTS = {
   scale: ["PATCH", `${DEPLOYMENTS}/web/scale`, {}],
   quotaStatus: ["PATCH", `${CORE}/resourcequotas/own/status`, {}],
   namespace: ["POST", "/api/v1/namespaces", { metadata: { name: "team-a" } }],
+  labeledSecret: ["POST", `${CORE}/secrets`, { metadata: { ...metadata, labels: { [LABEL]: "" } } }],
+  labelAddition: ["PATCH", `${CORE}/secrets/plain`, { metadata: { labels: { [LABEL]: "true" } } }],
+  labelRemoval: ["PATCH", `${CORE}/secrets/labeled`, { metadata: { labels: null } }],
+  plainDeletion: ["DELETE", `${CORE}/secrets/plain`, undefined],
+  labeledDeletion: ["DELETE", `${CORE}/secrets/labeled`, undefined],
+  plainCollection: ["DELETE", `${CORE}/secrets?labelSelector=app`, undefined],
+  labeledCollection: ["DELETE", `${CORE}/secrets`, undefined],
 } as const;
 
 /** A plugin, with the requests above that it must receive from each user. */
@@ -80,6 +89,11 @@ const recipes = [
   await loadRecipe("restrict-a-field", ["deployment", "scale"], { group: "leads" }),
 ];
 
+const LABELED_DELETIONS = ["labeledDeletion", "labeledCollection"];
+const LABELED = ["labeledSecret", "labelAddition", "labelRemoval", ...LABELED_DELETIONS];
+const protection = { plugin: protectedObjects(), needs: () => LABELED_DELETIONS };
+const labeledHook = custom({ on: { "*/*/*": ["*"] }, scope: "Namespaced", objectLabel: LABEL }, LABELED, "labeled");
+
 const WEBHOOKS: Record<string, readonly Expectation[]> = {
   tenancy: [tenancy],
   quota: [quota],
@@ -96,7 +110,10 @@ const WEBHOOKS: Record<string, readonly Expectation[]> = {
       return custom({ on, exemptUsernames: index < 10 ? [`robot-${index}`] : [] }, [], `custom-${index}`);
     }),
   ],
-  "tenancy and a hook for all deletions": [tenancy, custom({ on: { "*/*/*": ["DELETE"] } }, ["podDeletion"])],
+  "tenancy and a hook for all deletions": [
+    tenancy,
+    custom({ on: { "*/*/*": ["DELETE"] } }, ["podDeletion", "plainDeletion", "plainCollection", ...LABELED_DELETIONS]),
+  ],
   "tenancy and a hook for all subresources of Pods": [
     tenancy,
     custom({ on: { "v1/pods/*": ["*"] } }, ["pod", "podStatus", "podDeletion"]),
@@ -112,16 +129,33 @@ const WEBHOOKS: Record<string, readonly Expectation[]> = {
   ],
   "the recipes and a hook for namespaced resources": [
     ...recipes,
-    custom({ on: { "v1/*": ["CREATE"] }, scope: "Namespaced" }, ["configMap", "event", "pod"]),
+    custom({ on: { "v1/*": ["CREATE"] }, scope: "Namespaced" }, ["configMap", "event", "pod", "labeledSecret"]),
+  ],
+  "protected-objects": [protection],
+  "tenancy and protected-objects": [tenancy, protection],
+  "a hook for a label, and all plugins that exempt users": [labeledHook, templates, replicas, quota, ...recipes],
+  "a hook for a label, and hooks for all Secrets, subresources and Events": [
+    labeledHook,
+    custom({ on: { "v1/secrets": ["DELETE"] } }, ["plainDeletion", "plainCollection"], "secrets"),
+    custom({ on: { "v1/pods/*": ["UPDATE"], "events.k8s.io/v1/events": ["CREATE"] } }, ["podStatus", "event"]),
+  ],
+  "hooks for two labels, one of which exempts a user": [
+    protection,
+    {
+      ...custom({ on: { "v1/secrets": ["DELETE"] }, objectLabel: "app", exemptUsernames: [USERS.namespaces] }, []),
+      needs: unless("namespaces", ["plainDeletion", "plainCollection"]),
+    },
   ],
 };
 
-describe("exemptUsernames of plugins that share a webhook, while no replica responds", () => {
+describe("exemptUsernames and objectLabel of plugins that share a webhook, while no replica responds", () => {
   let plane: ControlPlane;
   before(async () => {
     plane = await startControlPlane({ controllerManager: false });
     await plane.request(`${CORE}/pods`, { body: { metadata: { name: "web" }, spec } });
     await plane.request(`${CORE}/resourcequotas`, { body: { metadata: { name: "own" } } });
+    await plane.request(`${CORE}/secrets`, { body: { metadata: { name: "plain", labels: { app: "web" } } } });
+    await plane.request(`${CORE}/secrets`, { body: { metadata: { name: "labeled", labels: { [LABEL]: "true" } } } });
     await plane.kubectl(["create", "deployment", "web", "--image=nginx"]);
   });
   after(() => plane.stop());
@@ -131,7 +165,8 @@ describe("exemptUsernames of plugins that share a webhook, while no replica resp
     const headers = { "Impersonate-User": username, "Impersonate-Group": "system:masters" };
     const sent: string[] = [];
     for (const [name, [method, path, body]] of Object.entries(REQUESTS)) {
-      const { status, text } = await plane.request(`${path}?dryRun=All`, { method, body, headers });
+      const url = `${path}${path.includes("?") ? "&" : "?"}dryRun=All`;
+      const { status, text } = await plane.request(url, { method, body, headers });
       if (text.includes("failed calling webhook") && text.includes(webhook)) sent.push(name);
       else expect(status, text).to.be.below(300);
     }

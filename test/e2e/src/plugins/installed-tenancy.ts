@@ -214,11 +214,11 @@ async function connectWithFakeDeployment(kubeconfig: string): Promise<ClusterCon
 }
 
 /** Adds the hooks that install and start the server before a suite, and remove it after the suite. */
-export function useInstalledTenancy(): InstalledTenancy {
+export function useInstalledTenancy(config?: TenancyConfig): InstalledTenancy {
   const tenancy = new InstalledTenancy();
   before("install namespace-tenancy", async () => {
     await tenancy.install();
-    await tenancy.start();
+    await tenancy.start(config);
   });
   after("stop the server", async () => {
     await tenancy.stop();

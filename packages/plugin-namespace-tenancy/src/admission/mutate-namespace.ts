@@ -1,8 +1,8 @@
 import type { KubernetesObject, ReviewContext } from "@gatewright/core";
-import type { Config } from "./config.ts";
-import { CREATOR, MEMBERS, type NamespaceObject, OWNERS, REQUESTER } from "./ownership.ts";
-import type { State } from "./state.ts";
-import { canOwn, isController, isListed, quoteName, type User } from "./users.ts";
+import type { Config } from "../config.ts";
+import { CREATOR, MEMBERS, type NamespaceObject, OWNERS, REQUESTER } from "../ownership.ts";
+import type { State } from "../state.ts";
+import { canOwn, isController, isListed, quoteName, type User } from "../users.ts";
 
 /**
  * Records the creator of a new namespace, and makes them its owner unless the request names owners. If a provisioner
@@ -17,7 +17,8 @@ export function setOwner(
   if (isListed(user, config.administrators)) {
     if (annotations?.[OWNERS] !== undefined) return;
     const subject = name === undefined ? "this namespace" : `namespace ${quoteName(name)}`;
-    const command = `kubectl annotate namespace ${name ?? "<name>"} '${OWNERS}=["<user>"]'`;
+    // The API server validates the name only after mutation.
+    const command = `kubectl annotate namespace ${name?.match(/^[a-z0-9][-a-z0-9]*$/)?.[0] ?? "NAME"} '${OWNERS}=["<user>"]'`;
     warn(`${subject} has no owner, because an administrator created it; to add an owner: ${command}`);
     return;
   }

@@ -3,8 +3,8 @@ import { type ClusterConnection, definePlugin, type KubernetesObject, type Plugi
 import { admit, createPipeline, creates, type Pipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
-import { belongsTo, CREATOR, createCluster, namespace } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
+import { belongsTo, CREATOR, createCluster, namespace } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
 import { reserveNamespace } from "./namespace-limit.ts";
 
 const limit = 3;
@@ -110,8 +110,10 @@ describe("maxNamespacesPerOwner", () => {
     const reservations = new Map(
       Array.from({ length: 10_002 }, (_, index) => [`n${index}`, { creatorHash: "", time }]),
     );
-    const context = { state: { reservations }, config: { maxNamespacesPerOwner: limit }, cluster: { list: () => [] } };
-    await reserveNamespace("a", { userInfo: { username: "alice" }, dryRun: true } as never, context as never);
+    const config = { maxNamespacesPerOwner: limit, administrators: [], provisioners: [] };
+    const context = { state: { reservations }, config, cluster: { list: () => [] } };
+    const write = { object: namespace("a", belongsTo(["alice"])), userInfo: { username: "alice" }, dryRun: true };
+    await reserveNamespace("a", write as never, context as never);
     expect(reservations.size).to.equal(10_000);
     expect(reservations.keys().next().value).to.equal("n2");
   });

@@ -1,6 +1,6 @@
 import type { ValidateRequest } from "@gatewright/core";
-import { readOwnership } from "./approvals.ts";
-import type { Config } from "./config.ts";
+import { readOwnership } from "../approvals.ts";
+import type { Config } from "../config.ts";
 import {
   type Context,
   denyUnlessSelf,
@@ -8,17 +8,18 @@ import {
   type Problem,
   toClosedProblem,
   toNotMemberProblem,
-} from "./messages.ts";
-import { getRole, isAccountOrGroupOf, isReserved, type OwnedNamespace } from "./ownership.ts";
-import { MANAGED_BINDING_NAMES } from "./reads.ts";
-import { getSubjectName, type RoleBinding } from "./role-bindings.ts";
-import { formatNames, isController, isKubelet, isListed, quoteName } from "./users.ts";
+} from "../messages.ts";
+import { getRole, isAccountOrGroupOf, isReserved, type OwnedNamespace } from "../ownership.ts";
+import { MANAGED_BINDING_NAMES } from "../reads.ts";
+import { getSubjectName, type RoleBinding } from "../role-bindings.ts";
+import { formatNames, isController, isKubelet, isListed, quoteName } from "../users.ts";
+import { findHostAccessProblems } from "./host-access.ts";
 
 const MAX_SUBJECTS = 100;
 
 /**
- * Denies writes in a namespace by users who are not its owners or members. Also protects the RoleBindings and Leases
- * that Gatewright itself uses.
+ * Denies writes in a namespace by users who are not its owners or members, and tenants' writes that reach beyond it.
+ * Also protects the RoleBindings and Leases that Gatewright itself uses.
  */
 export async function reviewContent(write: ValidateRequest<{ "*/*/*/*": ["*"] }>, context: Context): Promise<void> {
   const { namespace = "", userInfo: user, resource } = write;
@@ -60,6 +61,8 @@ export async function reviewContent(write: ValidateRequest<{ "*/*/*/*": ["*"] }>
     const before = write.oldObject as Partial<RoleBinding> | null;
     const after = write.object as Partial<RoleBinding>;
     return denyWith(...findBindingProblems(before, after ?? {}, ownership, config.clusterRoles));
+  } else if (!isBinding && !cachedNamespace.isPrivileged) {
+    return denyWith(...findHostAccessProblems(namespace, write.oldObject, write.object));
   }
   if (isManagedBinding) {
     return denyManaged("RoleBinding", "the plugin writes it from the owners and members of the namespace");

@@ -1,5 +1,5 @@
-import { readOwnership, recordApproval } from "./approvals.ts";
-import { matchesName } from "./config.ts";
+import { readOwnership, recordApproval } from "../approvals.ts";
+import { matchesName } from "../config.ts";
 import {
   type Context,
   denyUnlessSelf,
@@ -9,24 +9,26 @@ import {
   toNotMemberProblem,
   toOwnersOnlyProblem,
   type Write,
-} from "./messages.ts";
-import { BUILT_IN_PROTECTED_KEYS, findAllowedFields, findChanges, type NamespaceChanges } from "./namespace-changes.ts";
-import { reserveNamespace } from "./namespace-limit.ts";
+} from "../messages.ts";
 import {
   CREATOR,
   findIgnoredOwnersWarning,
   getOwnership,
   getRole,
   isReserved,
+  listTenants,
   MEMBERS,
   type NamespaceObject,
   OWNERS,
-  type OwnedNamespace,
   PREFIX,
   REQUESTER,
-} from "./ownership.ts";
-import { listWebhooks } from "./state.ts";
-import { canOwn, EVERYBODY, formatNames, isController, isListed, quoteName, type User } from "./users.ts";
+} from "../ownership.ts";
+import { listWebhooks } from "../state.ts";
+import { canOwn, EVERYBODY, formatNames, isController, isListed, quoteName, type User } from "../users.ts";
+import { findAddedAccountProblems } from "./listed-accounts.ts";
+import { findReuseProblems, recordBeforeChange } from "./name-reuse.ts";
+import { BUILT_IN_PROTECTED_KEYS, findAllowedFields, findChanges, type NamespaceChanges } from "./namespace-changes.ts";
+import { reserveNamespace } from "./namespace-limit.ts";
 
 /** The only tenancy fields that owners can change. */
 const OWNER_EDITABLE_FIELDS = [OWNERS, MEMBERS].map(toAnnotationPath);
@@ -93,7 +95,11 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
   }
   const review = oldObject === null ? reviewCreation : reviewUpdateOrDeletion;
   let problems = isAdministrator ? annotationProblems : await review(request, context);
+  if (problems.length === 0 && oldObject === null) problems = await findReuseProblems(write, context);
+  if (problems.length === 0) problems = await findAddedAccountProblems(write, context);
+  if (problems.length === 0 && oldObject === null) problems = await reserveNamespace(name, write, context);
   if (problems.length === 0) problems = await recordApproval(write, context);
+  if (problems.length === 0) await recordBeforeChange(write, context);
   if (problems.length === 0) warnOfRemovedTenants(request, context);
   await denyUnlessSelf(problems, user, context);
 }
@@ -128,7 +134,6 @@ function warnOfRemovedTenants({ write: { object, oldObject }, name }: AnalyzedWr
   );
 }
 
-/** Returns the problems of a new namespace. If it's allowed, a tenant's namespace counts toward their limit. */
 async function reviewCreation(request: AnalyzedWrite, context: Context): Promise<Problem[]> {
   const { write, name, tenancyFields, annotationProblems } = request;
   const { object, userInfo: user } = write;
@@ -175,8 +180,7 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
   if (problems.length > 0 || isProvisioner) return problems;
   // The limit counts namespaces by their creator. A user can skip `setOwner` if its webhook excludes a namespace, by
   // forging the name label of a Namespace that has only a `generateName`.
-  if (creator === undefined && !isController(user, config)) return [toMissingAnnotationProblem(name, CREATOR)];
-  return reserveNamespace(name, write, context);
+  return creator === undefined && !isController(user, config) ? [toMissingAnnotationProblem(name, CREATOR)] : [];
 }
 
 /** Checks the name of a new namespace against `allowedNames`, if a tenant chose it. */
@@ -231,11 +235,15 @@ async function reviewUpdateOrDeletion(request: AnalyzedWrite, context: Context):
   if (object === null) {
     if (isMember) return [toOwnersOnlyProblem(user, ownership, "delete it")];
     if (role === "owner") context.warn(WAIT_WARNING);
-    if (!hasReservedName) return [];
-    const message =
-      `${formatUser(user)} may not delete namespace ${quoteName(name)}: ` +
-      "its name is reserved for the administrators in the namespace-tenancy configuration";
-    return [{ message }];
+    const toProblem = (why: string) => ({
+      message: `${formatUser(user)} may not delete namespace ${quoteName(name)}: ${why}`,
+    });
+    if (hasReservedName) {
+      return [toProblem("its name is reserved for the administrators in the namespace-tenancy configuration")];
+    }
+    // The role that lets owners delete their namespace also reaches everybody with `admin` in an unowned one.
+    if (isOwner || (await context.can({ verb: "delete", resource: "v1/namespaces", name }))) return [];
+    return [toProblem("it has no owner, so deleting it requires permission from a ClusterRoleBinding")];
   }
 
   // Only tenants may use `allowedValues`, because even a strict value does harm: `restricted` would break kube-system.
@@ -265,11 +273,6 @@ function checkChangeByOwner(request: AnalyzedWrite, before: NamespaceObject, aft
     ...annotationProblems,
     ...checkCatchAllTenants([...owners, ...members], [...oldTenants.owners, ...oldTenants.members]),
   ];
-}
-
-function listTenants(namespace: NamespaceObject): Pick<OwnedNamespace, "owners" | "members"> {
-  const ownership = getOwnership(namespace);
-  return ownership.state === "owned" ? ownership : { owners: [], members: [] };
 }
 
 /** Rejects newly added owners and members that include everybody. */

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { namespace } from "../test/objects.ts";
+import { namespace } from "../../test/objects.ts";
 import { findChanges } from "./namespace-changes.ts";
 
 describe("namespace-tenancy: many managedFields entries of the plugin", () => {

@@ -2,9 +2,9 @@ import { definePlugin, type LabelSelector, type Logger, matchesLabelSelector } f
 import { admit, createPipeline, creates, type Pipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
-import { belongsTo, configMap, createCluster, namespace } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
-import { ROLE_BINDINGS } from "./reads.ts";
+import { belongsTo, configMap, createCluster, namespace } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
+import { ROLE_BINDINGS } from "../reads.ts";
 
 const ENFORCE = "pod-security.kubernetes.io/enforce";
 const NAME_LABEL = "kubernetes.io/metadata.name";

@@ -1,6 +1,6 @@
 import { createFakeCluster, creates, deletes, PluginTester, updates } from "@gatewright/testing";
-import { belongsTo, namespace } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
+import { belongsTo, namespace } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
 
 const alice = belongsTo(["alice"]);
 const root = { user: "root", groups: ["system:masters"] };

@@ -2,8 +2,8 @@ import { definePlugin } from "@gatewright/core";
 import { admit, createPipeline, creates, deletes, type Pipeline, PluginTester, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { belongsTo, CREATOR, createCluster, MEMBERS, namespace, OWNERS } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
+import { belongsTo, CREATOR, createCluster, MEMBERS, namespace, OWNERS } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
 
 const bob = { user: "bob" };
 const carol = { user: "carol" };
@@ -147,6 +147,11 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
         'namespace "team-a" has no owner, because an administrator created it; to add an owner: ' +
           `kubectl annotate namespace team-a '${OWNERS}=["<user>"]'`,
       ],
+    },
+    {
+      name: "an invalid name by an administrator, which stays out of the warning's command",
+      request: creates(namespace("x;touch pasted"), root),
+      warnings: [/: kubectl annotate namespace NAME '/],
     },
     {
       name: "a namespace without an owner by a controller",

@@ -1,7 +1,7 @@
-import { findApprovedTenants } from "./approvals.ts";
-import { type Context, formatUser, type Problem, type Write } from "./messages.ts";
-import { CREATOR, getOwnership } from "./ownership.ts";
-import { formatNames, getHash, quoteName } from "./users.ts";
+import { findApprovedTenants } from "../approvals.ts";
+import { type Context, formatUser, type Problem, type Write } from "../messages.ts";
+import { CREATOR, getOwnership } from "../ownership.ts";
+import { formatNames, getHash, isListed, quoteName } from "../users.ts";
 
 /** How long an allowed namespace counts toward the limit without being in the cache. */
 const RESERVATION_TTL_MS = 5_000;
@@ -13,11 +13,13 @@ const MAX_NAME_LENGTH = 63;
 /** Counts a new namespace toward its creator's `maxNamespacesPerOwner`, or returns a problem if that is reached. */
 export async function reserveNamespace(
   name: string,
-  { userInfo: user, dryRun }: Write,
+  { object, userInfo: user, dryRun }: Write,
   context: Context,
 ): Promise<Problem[]> {
   const { reservations } = context.state;
-  const limit = context.config.maxNamespacesPerOwner;
+  const { maxNamespacesPerOwner: limit, administrators, provisioners } = context.config;
+  const isOwned = object !== null && getOwnership(object).state === "owned";
+  if (!isOwned || isListed(user, [...administrators, ...provisioners])) return [];
   const { username = "" } = user;
   const names = await listCreatedNamespaces(username, context);
 

@@ -1,6 +1,6 @@
 import type { DeepReadonly, KubernetesObject } from "@gatewright/core";
-import type { Context } from "./messages.ts";
-import { type NamespaceObject, PREFIX } from "./ownership.ts";
+import type { Context } from "../messages.ts";
+import { type NamespaceObject, PREFIX } from "../ownership.ts";
 
 /** The field manager of this plugin's writes, which the server derives from the plugin's name. */
 const FIELD_MANAGER = "gatewright-namespace-tenancy";

@@ -1,8 +1,8 @@
 import { admit, creates, PluginTester } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { belongsTo, createCluster, namespace } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
+import { belongsTo, createCluster, namespace } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
 
 const config = {
   allowedNames: ["team-*", "sandbox"],

@@ -2,8 +2,8 @@ import { createWebhooks, definePlugin } from "@gatewright/core";
 import { admit, createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { belongsTo, namespace } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
+import { belongsTo, namespace } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
 
 const ENFORCE = "pod-security.kubernetes.io/enforce";
 const owned = (labels: Record<string, string> = {}, annotations = {}) =>

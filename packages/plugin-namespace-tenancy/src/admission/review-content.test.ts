@@ -1,6 +1,6 @@
 import { connects, creates, deletes, evicts, PluginTester, updates } from "@gatewright/testing";
-import { belongsTo, configMap, createCluster, namespace, OWNERS, pod, roleBinding } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
+import { belongsTo, configMap, createCluster, namespace, OWNERS, pod, roleBinding } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
 
 const bob = { user: "bob" };
 const owners = belongsTo(["alice", "group:leads"], ["carol"]);

@@ -3,10 +3,10 @@ import { admit, createPipeline, type Pipeline, updates } from "@gatewright/testi
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
-import { createRecordingLogger } from "../../core/test/log-recorder.ts";
-import { belongsTo, createCluster, MEMBERS, namespace, OWNERS } from "../test/objects.ts";
-import namespaceTenancy from "./index.ts";
-import { ROLES } from "./reads.ts";
+import { createRecordingLogger } from "../../../core/test/log-recorder.ts";
+import { belongsTo, createCluster, MEMBERS, namespace, OWNERS } from "../../test/objects.ts";
+import namespaceTenancy from "../index.ts";
+import { ROLES } from "../reads.ts";
 
 describe("namespace-tenancy: a namespace that would lose its owners", () => {
   let cluster: ClusterConnection;
