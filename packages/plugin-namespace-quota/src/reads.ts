@@ -1,11 +1,13 @@
-import type { Cluster, DeepReadonly, KeptOf, Kinds } from "@gatewright/core";
+import type { Cluster, ClusterError, DeepReadonly, KeptOf, Kinds, ObjectMeta } from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
 import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
 
 type ManagedObject = DeepReadonly<Kinds["v1/resourcequotas" | "v1/limitranges"]>;
 
-/** Milliseconds after which writes in a namespace no longer wait for its first count. */
-const MAX_WAIT_MS = 600_000;
+/** Name of the Lease with which the server elects the replica that runs this plugin's reconciler. */
+export const LEASE_NAME = "gatewright-namespace-quota";
+
+const ACCESS_DENIED_STATUSES = [401, 403];
 
 /** Returns whether this plugin wrote an object. The `instance` label marks Gatewright's own manifests instead. */
 function isManaged({ metadata: { labels } }: ManagedObject): boolean {
@@ -14,12 +16,12 @@ function isManaged({ metadata: { labels } }: ManagedObject): boolean {
   );
 }
 
-/** Returns the time at which an object was created, in milliseconds since the epoch. */
-function getCreationTime({ metadata }: ManagedObject | DeepReadonly<Kinds["v1/namespaces"]>): number {
-  return Date.parse(metadata.creationTimestamp ?? "");
+/** Returns the time at which an object was created, in milliseconds since the epoch, or NaN for a manifest. */
+export function getCreationTime(object: { readonly metadata?: DeepReadonly<ObjectMeta> } | null): number {
+  return Date.parse(object?.metadata?.creationTimestamp ?? "");
 }
 
-/** Selects the cached fields of Namespaces, and of the managed ResourceQuotas and LimitRanges. */
+/** Selects the fields of Namespaces, the managed ResourceQuotas and LimitRanges, and the Lease. */
 export const reads = (config: Config) => ({
   "v1/namespaces": (namespace: DeepReadonly<Kinds["v1/namespaces"]>) => ({
     name: namespace.metadata.name ?? "",
@@ -43,8 +45,16 @@ export const reads = (config: Config) => ({
     keep: (range: DeepReadonly<Kinds["v1/limitranges"]>) => ({
       isManaged: isManaged(range),
       hasOwner: Boolean(range.metadata.ownerReferences?.length),
+      createdAt: getCreationTime(range),
       spec: range.spec,
     }),
+  },
+  "coordination.k8s.io/v1/leases": {
+    ownNamespace: true,
+    names: [LEASE_NAME],
+    // Leader election grants `get`, but not the verbs that a cache needs.
+    cache: false as const,
+    keep: (lease: DeepReadonly<Kinds["coordination.k8s.io/v1/leases"]>) => ({ createdAt: getCreationTime(lease) }),
   },
 });
 
@@ -53,10 +63,12 @@ export type QuotaCluster = Cluster<Kept>;
 export type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
 export type ResourceQuota = DeepReadonly<Kept["v1/resourcequotas"]>;
 
-/** Returns whether a namespace is so new that its writes wait for the first count. */
-export function isNewNamespace({ createdAt }: Namespace, startedAt: number): boolean {
-  // A manifest in `gatewright review` has no `creationTimestamp`, so `createdAt` is NaN, and this is false.
-  return createdAt >= Math.max(startedAt, Date.now() - MAX_WAIT_MS);
+/**
+ * Keeps writes from waiting for a quota after the plugin is removed, and the server has lost its permissions. Protected
+ * changes must still be checked, because a starting API server denies access too.
+ */
+export function ignoreAccessDenied(error: unknown): undefined {
+  if (!ACCESS_DENIED_STATUSES.includes((error as ClusterError).status)) throw error;
 }
 
 /** Returns whether a quota's usage is 0 for a resource with a built-in object, so the count has missed that object. */

@@ -2,10 +2,10 @@ import { setTimeout } from "node:timers/promises";
 import { type ClusterError, parseQuantity, type ReconcileContext, type ReconcileResult } from "@gatewright/core";
 import { type Config, coversCpuOrMemory, type Rule } from "./config.ts";
 import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
+import { isCreatedAfterInstallation, isYoung } from "./new-namespace.ts";
 import {
   getSpec,
   hasUncountedBuiltIn,
-  isNewNamespace,
   type Kept,
   type Namespace,
   type QuotaCluster,
@@ -15,6 +15,9 @@ import type { SettleTimer } from "./settle-timer.ts";
 
 const LABELS = { "app.kubernetes.io/managed-by": "gatewright" };
 const KINDS = { "v1/resourcequotas": "ResourceQuota", "v1/limitranges": "LimitRange" } as const;
+
+/** The responses to an object with a malformed quantity, and to one that fails validation. */
+const INVALID_STATUSES = [400, 422];
 
 /** A quota with a wrong count is recreated only while its namespace is younger than this. */
 const REPAIR_WINDOW_MS = 60_000;
@@ -33,7 +36,10 @@ export interface State {
   readonly startedAt: number;
   /** Returns whether the webhook's `namespaceSelector` selects a namespace. */
   readonly isSelected: (namespace: string) => boolean;
-  readonly settleTimer: SettleTimer;
+  /** Runs on this replica's clock. */
+  readonly reconcileTimer: SettleTimer;
+  /** Runs on the API server's clock, which only requests show. */
+  readonly reviewTimer: SettleTimer;
   /** Maps the JSON of a desired spec to the form that the API server stores, for example with `1k` for `1000`. */
   readonly storedSpecs: Map<string, string>;
   /** The limits for which this process has logged that their CRD may be missing. */
@@ -50,21 +56,50 @@ export async function reconcileNamespace(
   const { cluster, state } = context;
   if (namespace === undefined || namespace.isTerminating) return undefined;
   // Wait for Kubernetes to create objects such as kube-root-ca.crt, so that the first count includes them.
-  const remainingMs = state.settleTimer.getRemainingMs(namespace.createdAt);
+  const remainingMs = state.reconcileTimer.getRemainingMs(namespace.createdAt, Date.now());
   if (remainingMs > 0) return { requeueAfterSeconds: remainingMs / 1_000 };
 
   // The server's namespace gets no quota, so that its own Pods are never blocked.
   const isServerNamespace = (await cluster.username()).startsWith(`system:serviceaccount:${namespace.name}:`);
   const rule = isServerNamespace || !state.isSelected(namespace.name) ? undefined : namespace.rule;
   const quotaSpec = toQuotaSpec(rule?.quota ?? {});
-  // A quota for CPU or memory rejects Pods that need the LimitRange's defaults, so skip it if the range is rejected.
-  // In a new namespace, the quota always comes first, because writes are waiting for it.
-  const isRangeFirst =
-    rule?.limitRange !== undefined && coversCpuOrMemory(rule.quota) && !isNewNamespace(namespace, state.startedAt);
-  if (isRangeFirst) await syncObject("v1/limitranges", rule.limitRange, namespace, context);
+  // The LimitRange is written before the quota and deleted after it, because the quota can need its defaults, and
+  // because writes that have waited for the quota rely on both.
+  if (rule?.limitRange !== undefined) {
+    try {
+      await syncObject("v1/limitranges", rule.limitRange, namespace, context);
+    } catch (error) {
+      await continueWithoutRange(rule, error as ClusterError, namespace, context);
+      throw error;
+    }
+  }
   await syncObject("v1/resourcequotas", quotaSpec, namespace, context);
-  if (!isRangeFirst) await syncObject("v1/limitranges", rule?.limitRange, namespace, context);
+  if (rule?.limitRange === undefined) await syncObject("v1/limitranges", undefined, namespace, context);
   return quotaSpec === undefined ? undefined : repairCount(namespace, context);
+}
+
+/** Applies as much of a rule as is safe after its LimitRange could not be written, so that writes don't keep waiting. */
+async function continueWithoutRange(
+  { quota }: Rule,
+  { status }: ClusterError,
+  namespace: Namespace,
+  context: Context,
+): Promise<void> {
+  const { cluster, state } = context;
+  const isAwaited = async (resource: keyof typeof KINDS): Promise<boolean> =>
+    isYoung(namespace, Date.now()) &&
+    (await cluster.list(resource, { namespace: namespace.name })).length === 0 &&
+    isCreatedAfterInstallation(namespace, state.startedAt, cluster);
+  const quotaSpec = toQuotaSpec(quota);
+  if (quotaSpec === undefined && INVALID_STATUSES.includes(status) && (await isAwaited("v1/limitranges"))) {
+    // No retry can succeed, and there will be no quota to end the wait. An empty LimitRange ends it on all replicas.
+    await syncObject("v1/limitranges", { limits: [] }, namespace, context);
+  }
+  // A quota for CPU or memory rejects Pods that need the range's defaults, so hold it back unless writes wait for it.
+  if (!coversCpuOrMemory(quota) || (await isAwaited("v1/resourcequotas"))) {
+    await syncObject("v1/resourcequotas", quotaSpec, namespace, context);
+  }
+  if (quotaSpec !== undefined) await repairCount(namespace, context);
 }
 
 /** Returns the spec of a ResourceQuota, with room for the built-in objects, or undefined if there are no limits. */
@@ -132,7 +167,7 @@ async function repairCount(
   }
   // The controller misses objects that are created while it counts. Delete the quota, so that a new one is recounted.
   if (!hasUncountedBuiltIn(quota) || Date.now() - createdAt > REPAIR_WINDOW_MS) return undefined;
-  if (state.settleTimer.getRemainingMs(quota.createdAt) > 0) return { requeueAfterSeconds: 1 };
+  if (state.reconcileTimer.getRemainingMs(quota.createdAt, Date.now()) > 0) return { requeueAfterSeconds: 1 };
   await cluster.delete("v1/resourcequotas", MANAGED_NAME, { namespace });
   return undefined;
 }

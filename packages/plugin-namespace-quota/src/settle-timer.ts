@@ -2,16 +2,15 @@
 const SETTLE_MS = 2_000;
 
 /**
- * Times the wait after an object's creation. If this replica's clock is behind the API server's, a new object's
- * `creationTimestamp` is in the future, so the wait starts when the replica first sees that timestamp.
+ * Times the wait after an object's creation. If the caller's clock is behind that of the API server that stored it, a
+ * new object's `creationTimestamp` is in the future, so the wait starts when the timer first sees that timestamp.
  */
 export class SettleTimer {
   /** The start of the wait for each recent `creationTimestamp`. Timestamps are whole seconds, so there are few. */
   readonly #startTimes = new Map<number, number>();
 
-  /** Returns the milliseconds that are left to wait for an object, or 0. */
-  getRemainingMs(createdAt: number): number {
-    const now = Date.now();
+  /** Returns the milliseconds that are left to wait for an object, or 0. `now` must always be from one clock. */
+  getRemainingMs(createdAt: number, now: number): number {
     const isRecent = (time: number) => time > now - SETTLE_MS;
     for (const timestamp of this.#startTimes.keys()) {
       if (!isRecent(timestamp)) this.#startTimes.delete(timestamp);

@@ -1,17 +1,43 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { waitUntil } from "@gatewright/testing/control-plane";
+import { type ApiResponse, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { isCounted, MANAGED_NAME, type QuotaServer, useQuotaBed } from "./quota-fixture.ts";
+import { isCounted, MANAGED_NAME, type QuotaBed, type QuotaServer, useQuotaBed } from "./quota-fixture.ts";
 
 const getPath = (namespace: string, resource: string) => `/api/v1/namespaces/${namespace}/${resource}`;
 
+const podWith = (memory: string) => ({
+  spec: { containers: [{ name: "a", image: "nginx", resources: { limits: { memory } } }] },
+});
+const claimOf = (storage: string) => ({
+  spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage } } },
+});
+
+/** Creates an object, and retries while the plugin delays it or the namespace has no ServiceAccount for it. */
+function createWhenActive(bed: QuotaBed, path: string, object: object = {}): Promise<ApiResponse> {
+  return waitUntil(
+    async () => {
+      const response = await bed.call(path, { body: { metadata: { generateName: "a-" }, ...object } });
+      const isTemporary = [409, 429].includes(response.status) || /serviceaccount .* not found/.test(response.text);
+      if (isTemporary) throw new Error(response.text);
+      return response;
+    },
+    { what: `a final response for ${path}` },
+  );
+}
+
 describe("namespace-quota in a new namespace", () => {
   const bed = useQuotaBed();
+  const limits = [
+    { type: "Container", max: { memory: "1Gi" } },
+    { type: "PersistentVolumeClaim", max: { storage: "1Gi" } },
+  ];
   before("start the server", () =>
     bed.serve({
       rules: [
         { match: { labelSelector: "limit=one" }, quota: { configmaps: 1 } },
+        { match: { labelSelector: "limit=range" }, limitRange: { limits } },
+        { match: { labelSelector: "limit=both" }, quota: { configmaps: 1 }, limitRange: { limits } },
         {
           quota: { configmaps: 3, pods: 1, "limits.cpu": "1" },
           limitRange: { limits: [{ type: "Container", default: { cpu: "400m" } }] },
@@ -46,6 +72,20 @@ describe("namespace-quota in a new namespace", () => {
     expect(status.used["limits.cpu"]).to.equal("400m");
   });
 
+  it("applies a LimitRange to the first Pod and claim, although no quota covers them", async () => {
+    const check = async (limit: string) => {
+      const namespace = await bed.createNamespace({ limit });
+      const create = (size: string) =>
+        Promise.all([
+          createWhenActive(bed, getPath(namespace, "pods"), podWith(size)),
+          createWhenActive(bed, getPath(namespace, "persistentvolumeclaims"), claimOf(size)),
+        ]);
+      for (const { text } of await create("64Gi")) expect(text).to.match(/maximum \w+ usage per \w+ is 1Gi/);
+      for (const { status, text } of await create("1Gi")) expect(status, text).to.equal(201);
+    };
+    await Promise.all(["range", "both"].map(check));
+  });
+
   it("never exceeds the limit, even when concurrent clients retry in a tight loop", async () => {
     const path = getPath(await bed.createNamespace(), "configmaps");
     let created = 0;
@@ -62,6 +102,38 @@ describe("namespace-quota in a new namespace", () => {
     };
     await Promise.all([client(), client(), client()]);
     expect(created).to.equal(3);
+  });
+});
+
+describe("namespace-quota in its very first namespaces, which are created during a restart", () => {
+  const bed = useQuotaBed();
+
+  it("stores only 2 of 20 ConfigMaps, also if the API server rejects the LimitRange", async () => {
+    const config = {
+      rules: [
+        { match: { labelSelector: "restart=plain" }, quota: { configmaps: 2 } },
+        {
+          match: { labelSelector: "restart=misspelled" },
+          quota: { configmaps: 2, "requests.memory": "8Gi" },
+          limitRange: { limits: [{ type: "Container", default: { mem: "1Gi" } }] },
+        },
+      ],
+    };
+    const first = await bed.serve(config);
+    await bed.untilLease();
+    await first.stop({ unregister: false });
+    const names = [
+      await bed.createNamespace({ restart: "plain" }),
+      await bed.createNamespace({ restart: "misspelled" }),
+    ];
+    const created = Date.now();
+    await waitUntil(() => Date.now() > created + 1_000, { what: "the next second" });
+    await bed.serve(config);
+    const countStored = async (name: string) => {
+      const writes = Array.from({ length: 20 }, () => createWhenActive(bed, getPath(name, "configmaps")));
+      return (await Promise.all(writes)).filter(({ status }) => status === 201).length;
+    };
+    expect(await Promise.all(names.map(countStored))).to.deep.equal([2, 2]);
   });
 });
 
@@ -283,6 +355,7 @@ describe("namespace-quota with a LimitRange that the API server rejects", () => 
   const bed = useQuotaBed();
   let withMemory = "";
   let withoutMemory = "";
+  let newNames: string[] = [];
   const pod = { metadata: { generateName: "a-" }, spec: { containers: [{ name: "a", image: "nginx" }] } };
   const createPod = () => bed.call(getPath(withMemory, "pods"), { body: pod });
   const serve = (resource: string) => {
@@ -291,6 +364,8 @@ describe("namespace-quota with a LimitRange that the API server rejects", () => 
       rules: [
         { match: { labelSelector: "covers=memory" }, quota: { "requests.memory": "8Gi" }, limitRange },
         { match: { names: [withoutMemory] }, quota: { pods: 5 }, limitRange },
+        { match: { labelSelector: "covers=configmaps" }, quota: { configmaps: 5 }, limitRange },
+        { match: { labelSelector: "covers=nothing" }, limitRange },
       ],
     });
   };
@@ -315,10 +390,22 @@ describe("namespace-quota with a LimitRange that the API server rejects", () => 
     expect(status, text).to.equal(201);
   });
 
-  it("creates the remaining quota once the LimitRange is fixed", async () => {
+  it("admits the Pods of new namespaces whose quota needs no defaults, or that have none", async () => {
+    newNames = await Promise.all(["configmaps", "nothing"].map((covers) => bed.createNamespace({ covers })));
+    for (const name of newNames) {
+      const { status, text } = await createWhenActive(bed, getPath(name, "pods"), pod);
+      expect(status, text).to.equal(201);
+    }
+  });
+
+  it("writes the remaining objects once the LimitRange is fixed", async () => {
     await server.stop();
     await serve("memory");
     await bed.untilQuota(withMemory);
+    for (const name of newNames) {
+      const path = getPath(name, `limitranges/${MANAGED_NAME}`);
+      await waitUntil(async () => (await bed.call(path)).text.includes('"memory":"1Gi"'), { what: path });
+    }
   });
 });
 

@@ -19,6 +19,8 @@ import { installServerAccount } from "./server-account.ts";
 /** Name of the ResourceQuota and the LimitRange that the plugin manages. */
 export const MANAGED_NAME = "gatewright-quota";
 
+const LEASE_PATH = `/apis/coordination.k8s.io/v1/namespaces/${serverNamespace}/leases/gatewright-namespace-quota`;
+
 /** Registered server with the plugin. */
 export interface QuotaServer {
   /** Stops the server. Also deletes its webhook configuration, unless `unregister` is false. */
@@ -36,6 +38,8 @@ export interface QuotaBed {
   kubectl(...args: string[]): Promise<KubectlResult>;
   /** Sends one request, as alice by default. Doesn't throw for an error status. */
   call(path: string, request?: ApiRequest): Promise<ApiResponse>;
+  /** Waits until a server has taken the plugin's Lease. */
+  untilLease(): Promise<void>;
   /** Waits until the managed ResourceQuota meets a condition, by default `isCounted`, and returns it. */
   // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
   untilQuota(namespace: string, isExpected?: (quota: any) => boolean): Promise<any>;
@@ -63,6 +67,14 @@ export function useQuotaBed(): QuotaBed {
   after("stop the servers", async () => {
     for (const server of running) await server.stop();
     await cluster.plane.kubectl(["delete", "clusterrolebinding", "alice"]);
+    // Uninstall the plugin, or the next suite's first server would count as a restart.
+    await cluster.plane.request(LEASE_PATH, { method: "DELETE" });
+    const managed = [
+      "resourcequotas,limitranges",
+      "--all-namespaces",
+      `--field-selector=metadata.name=${MANAGED_NAME}`,
+    ];
+    await cluster.plane.kubectl(["delete", ...managed, "--wait=false"]);
   });
 
   const bed: QuotaBed = {
@@ -100,6 +112,9 @@ export function useQuotaBed(): QuotaBed {
     },
     kubectl: (...args) => cluster.plane.kubectl(args, { user: "alice" }),
     call: (path, request) => cluster.plane.request(path, { user: "alice", ...request }),
+    async untilLease() {
+      await waitUntil(async () => (await bed.call(LEASE_PATH)).status === 200, { what: "the Lease" });
+    },
     untilQuota: (namespace, isExpected = isCounted) =>
       waitUntil(
         async () => {
