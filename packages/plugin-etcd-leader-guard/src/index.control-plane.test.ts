@@ -1,3 +1,5 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
 import { type EtcdCluster, type EtcdMember, startEtcd } from "@gatewright/test-helpers";
 import { createFakeCluster } from "@gatewright/testing";
@@ -5,6 +7,7 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
 import {
+  copyRecord,
   createClusterWithPods,
   createGuard,
   createPod,
@@ -112,6 +115,31 @@ describe("etcd-leader-guard with three members", () => {
     expect(lease.grantedTTL).to.equal("30");
     await guard.evicts(follower.name);
     expect((await readRecordLease(etcd)).ID).to.equal(lease.ID);
+  });
+
+  for (const state of ["allowed", "transferring"]) {
+    it(`ignores and replaces a key in the state ${state} that was copied without its lease`, async () => {
+      const [, follower, otherFollower] = await getRoles();
+      const guard = createGuard(etcd, pods);
+      expect(await guard.evicts(follower.name)).to.include({ allowed: true });
+      for (const { name } of [follower, otherFollower]) {
+        await copyRecord(etcd, { state });
+        expect((await guard.evicts(name)).status, name).to.equal(undefined);
+        expect((await readRecordLease(etcd)).grantedTTL).to.equal("30");
+      }
+      expect((await guard.evicts(follower.name)).status?.message).to.include(`${otherFollower.name} is being deleted`);
+      await copyRecord(etcd, { state, uid: "of-another-cluster", creationTimestamp: "2999-01-01T00:00:00Z" });
+      expect((await guard.evicts(follower.name)).status).to.equal(undefined);
+    });
+  }
+
+  it("works with the login option while etcd's authentication is off", async () => {
+    const [leader] = await getRoles();
+    const login = { username: "root", passwordFile: join(etcd.dir, "password") };
+    await writeFile(login.passwordFile, "unused");
+    const { status } = await createGuard(etcd, pods, { login, leader: "transfer" }).evicts(leader.name);
+    expect(status).to.equal(undefined);
+    expect(await etcd.leader()).not.to.equal(leader);
   });
 
   it("denies the deletion if a member's URL in the configuration leads to another member", async () => {

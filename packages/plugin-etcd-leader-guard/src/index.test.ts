@@ -234,23 +234,46 @@ describe("etcd-leader-guard with a wrong configuration", () => {
     expect((await admit(pipeline, evicts(unlisted))).warnings.join()).to.include('"main" is not guarded');
   });
 
-  const brokenLists = {
+  const brokenReads = {
     fails: () => Promise.reject(new Error("forbidden")),
     hangs: () => new Promise<never>(() => {}),
   };
-  for (const [name, list] of Object.entries(brokenLists)) {
-    it(`allows another Pod's deletion without a warning if listing the Pods ${name}`, async () => {
-      const spy = mock.fn(list);
+  for (const [name, get] of Object.entries(brokenReads)) {
+    /** Starts the plugin with an API server that responds to this many reads, and then breaks. */
+    async function startBroken(goodReadCount = 0) {
+      let readCount = 0;
       const webhooks = await createWebhooks({
-        webhooks: { "etcd.example.com": { plugins: [guard(config)] } },
-        cluster: () => createFakeCluster({ objects: namespaces }),
+        webhooks: { "etcd.example.com": { plugins: [guard(config)], timeoutSeconds: 2 } },
+        cluster: () => createFakeCluster({ objects: [...namespaces, ...pods] }),
         log: "silent",
-        aroundHandler: ({ context }, next) => next({ ...context, cluster: { list: spy } as never }),
+        aroundHandler: ({ context }, next) => {
+          const read = (...args: [never, never]) =>
+            readCount++ < goodReadCount ? context.cluster.get(...args) : get();
+          return next({ ...context, cluster: { get: read } as never });
+        },
       });
       cleanups.push(webhooks.close);
-      const outcome = await webhooks.review("/validate/etcd.example.com", deletes(unlisted));
-      expect(outcome).to.deep.include({ kind: "allow", warnings: [] });
-      expect(spy.mock.callCount()).to.equal(1);
+      return (request: ReturnType<typeof deletes>) => webhooks.review("/validate/etcd.example.com", request);
+    }
+
+    it(`allows another Pod's deletion without a warning if reading the Pods ${name}`, async () => {
+      const review = await startBroken();
+      expect(await review(deletes(unlisted))).to.deep.include({ kind: "allow", warnings: [] });
+    });
+
+    it(`allows break-glass if reading the Pods ${name}`, async () => {
+      const review = await startBroken();
+      expect(await review(deletes(createPod("etcd-2", { annotations })))).to.include({ kind: "allow" });
+      expect(await review(evicts(createPod("etcd-0"), { groups: ["admins"] }))).to.include({ kind: "allow" });
+    });
+
+    it(`denies an eviction with 429 if reading its Pod or the other Pods ${name}`, async () => {
+      for (const goodReadCount of [0, 1]) {
+        const review = await startBroken(goodReadCount);
+        expect(JSON.stringify(await review(evicts(createPod("etcd-0")))))
+          .to.include("can't read etcd's Pods")
+          .and.include("TooManyRequests");
+      }
     });
   }
 

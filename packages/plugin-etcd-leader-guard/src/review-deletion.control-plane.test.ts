@@ -46,12 +46,25 @@ describe("etcd-leader-guard with added members", () => {
     for (const member of members) {
       expect(await getMessage(guard.deletes(member.name)))
         .to.include("separate etcd clusters: [etcd-0, etcd-1] and [etcd-2].")
-        .and.include("kubectl annotate pod etcd-2 ");
+        .and.include(`kubectl annotate pod ${member.name} `);
     }
 
     // The first cluster loses its quorum, so only the odd member still serves reads.
     await etcd.members[0]?.stop("SIGKILL");
     expect(await getMessage(guard.deletes("etcd-1"))).to.include("separate etcd clusters: [etcd-1] and [etcd-2].");
+  });
+
+  it("advises a snapshot, and no wipe, if two of three members have lost their data", async () => {
+    await using etcd = await startEtcd({ members: 3 });
+    for (const member of etcd.members.slice(1)) await member.stop("SIGKILL");
+    await using emptyCluster = await startEtcd({ members: ["etcd-1", "etcd-2"] });
+    const guard = guardCluster({ members: [...etcd.members.slice(0, 1), ...emptyCluster.members] });
+    const message = await getMessage(guard.deletes("etcd-1"));
+    expect(message)
+      .to.include("separate etcd clusters: [etcd-1, etcd-2] and [etcd-0].")
+      .and.match(/Find the cluster that has your data.* snapshot/)
+      .and.not.include("empty data directory");
+    expect(message?.match(/kubectl annotate pod \S+/g)).to.deep.equal(["kubectl annotate pod etcd-1"]);
   });
 });
 

@@ -1,10 +1,12 @@
+import { execFileSync } from "node:child_process";
 import { expect } from "chai";
 import type { Etcd3, IKeyValue } from "etcd3";
 import { describe, it } from "mocha";
 import { createPod } from "../test/guarded-etcd.ts";
 import type { ClusterConfig } from "./config.ts";
 import { type Member, NO_LEADER, type ResponsiveMember } from "./etcd.ts";
-import { reviewDeletion, toPod } from "./review-deletion.ts";
+import { toPod } from "./pods.ts";
+import { reviewDeletion } from "./review-deletion.ts";
 
 const creationTimestamp = "2026-01-02T03:04:05Z";
 const getNames = (count: number) => Array.from({ length: count }, (_, index) => `etcd-${index}`);
@@ -35,17 +37,19 @@ interface Situation {
   readonly leader?: ClusterConfig["leader"];
   /** The status of all Pods, unless `pods` is set. */
   readonly status?: object;
-  /** The cached Pods. By default, there is one for each member. */
+  /** The URL of etcd-0. */
+  readonly url?: string;
+  /** By default, there is one Pod for each member. */
   readonly pods?: readonly ReturnType<typeof toPod>[];
 }
 
 function review(name: string, members: readonly Member[], situation: Situation = {}) {
-  const { isDryRun = true, leader = "transfer", status } = situation;
+  const { isDryRun = true, leader = "transfer", status, url = "http://etcd-0:2379" } = situation;
   const pods = situation.pods ?? members.map(({ pod }) => memberPod(pod, {}, status));
-  const config = { name: "main", namespace: "etcd", members: { "etcd-0": "http://etcd-0:2379" }, leader };
+  const config = { name: "main", namespace: "etcd", members: { "etcd-0": url }, leader };
   return reviewDeletion({
     pod: memberPod(name, {}, status),
-    pods,
+    readPods: async (names) => pods.filter((pod) => names.includes(pod.name)),
     members,
     config,
     isDryRun,
@@ -70,22 +74,7 @@ function withRecord(name: string, ageSeconds: number, more: object = {}, client:
   return getNames(3).map((podName) => healthy(podName, { record, client: connected }));
 }
 
-describe("toPod(pod)", () => {
-  const isReady = (status?: object) => toPod({ ...createPod("etcd-0"), status } as never).isReady;
-
-  it("takes the readiness from the Ready condition alone", () => {
-    const scheduled = { type: "PodScheduled", status: "True" };
-    expect(isReady({ conditions: [scheduled, { type: "Ready", status: "True" }] })).to.equal(true);
-    expect(isReady({ conditions: [scheduled, { type: "Ready", status: "False" }] })).to.equal(false);
-  });
-
-  it("treats a Pod without conditions as not ready", () => {
-    expect(isReady({ phase: "Pending" })).to.equal(false);
-    expect(isReady(undefined)).to.equal(false);
-  });
-});
-
-describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
+describe("reviewDeletion({ pod, readPods, members, config, isDryRun })", () => {
   it("denies a deletion if fewer healthy members than the quorum would be left", async () => {
     const getMembers = (count: number, silent: readonly string[]) =>
       getNames(count).map((pod) =>
@@ -162,6 +151,17 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-2", members, { leader: "deny" })).to.equal(undefined);
   });
 
+  it("quotes a URL that a shell would expand or split", async () => {
+    const members = [healthy("etcd-0"), healthy("etcd-1", { id: "255" }), healthy("etcd-2")];
+    for (const url of ["http://[fd00::1]:2379", "http://a';echo $HOME;':2379"]) {
+      const denial = await getDenial("etcd-0", members, { leader: "deny", url });
+      const [, command] = /etcdctl (.*) \(or set/.exec(denial ?? "") ?? [];
+      expect(command).to.include("--endpoints '");
+      const words = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
+      expect(words).to.equal(`move-leader\nff\n--endpoints\n${url}\n`);
+    }
+  });
+
   const unhealthyPods = {
     "does not exist": [],
     "is being deleted": [memberPod("etcd-2", { deletionTimestamp: creationTimestamp })],
@@ -226,11 +226,15 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-1", withRecord("etcd-2", 20))).to.equal(undefined);
   });
 
-  it("does not delay other Pods once the cache shows the last deletion", async () => {
-    const members = withRecord("etcd-3", 1);
-    const pods = getNames(3).map((name) => memberPod(name));
-    const terminating = memberPod("etcd-3", { deletionTimestamp: creationTimestamp });
-    expect(await getDenial("etcd-1", members, { pods: [...pods, memberPod("etcd-3")] })).to.include("Try again in");
+  it("does not delay other Pods once the last Pod is terminating or gone", async () => {
+    const members = withRecord("etcd-4", 1).concat(
+      getNames(5)
+        .slice(3)
+        .map((pod) => healthy(pod)),
+    );
+    const pods = getNames(4).map((name) => memberPod(name));
+    const terminating = memberPod("etcd-4", { deletionTimestamp: creationTimestamp });
+    expect(await getDenial("etcd-1", members, { pods: [...pods, memberPod("etcd-4")] })).to.include("Try again in");
     expect(await getDenial("etcd-1", members, { pods: [...pods, terminating] })).to.equal(undefined);
     expect(await getDenial("etcd-1", members, { pods })).to.equal(undefined);
   });
@@ -244,15 +248,11 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-0", withRecord("etcd-0", 20))).to.equal(undefined);
   });
 
-  it("denies a deletion if this server does not know the Pod that replaced the last deleted Pod", async () => {
-    const newer = { uid: "new", creationTimestamp: "2026-01-02T03:04:06Z" };
-    expect(await getDenial("etcd-1", withRecord("etcd-2", 1, newer))).to.include(
-      "This server's Pod cache is out of date.",
-    );
-    const fromSameSecond = { uid: "new" };
-    expect(await getDenial("etcd-1", withRecord("etcd-2", 1, fromSameSecond))).to.include("cache is out of date.");
-    const older = { uid: "old", creationTimestamp: "2026-01-02T03:04:04Z" };
-    expect(await getDenial("etcd-1", withRecord("etcd-2", 1, older))).to.equal(undefined);
+  it("does not delay other Pods once the last Pod is replaced, whatever the clocks say", async () => {
+    for (const time of ["2026-01-02T03:04:04Z", creationTimestamp, "2026-01-02T03:04:06Z"]) {
+      const members = withRecord("etcd-2", 1, { uid: "replaced", creationTimestamp: time });
+      expect(await getDenial("etcd-1", members), time).to.equal(undefined);
+    }
   });
 
   it("records an allowed deletion with a new lease, unless the review is repeated", async () => {
@@ -338,13 +338,15 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     "the same cluster id and the highest term": { ...alone, term: 9 },
   };
   for (const [what, view] of Object.entries(ownClusters)) {
-    it(`names a member that has formed its own cluster with ${what}, and shows how to delete its Pod`, async () => {
+    it(`names a member that has formed its own cluster with ${what}, and overrides only the requested Pod`, async () => {
       const members = [healthy("etcd-0"), healthy("etcd-1"), healthy("etcd-2", view)];
       for (const name of getNames(3)) {
-        expect(await getDenial(name, members), name)
+        const denial = await getDenial(name, members);
+        expect(denial, name)
           .to.include("separate etcd clusters: [etcd-0, etcd-1] and [etcd-2]. Waiting won't fix this.")
-          .and.include("kubectl annotate pod etcd-2 --namespace etcd ")
-          .and.not.include("Wait until");
+          .and.include("Find the cluster that has your data, whatever its size, and save a snapshot")
+          .and.not.match(/Wait until|empty/);
+        expect(denial?.match(/kubectl annotate pod \S+/g)).to.deep.equal([`kubectl annotate pod ${name}`]);
       }
     });
   }
@@ -358,6 +360,11 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-1", members))
       .to.include("separate etcd clusters: [etcd-1] and [etcd-2].")
       .and.include("To delete it anyway, which can stop etcd: kubectl annotate pod etcd-1 ");
+  });
+
+  it("names both clusters even if neither has a quorum", async () => {
+    const members = getNames(2).map((pod) => ({ pod, id: pod, clusterId: pod, problem: "has no quorum" }));
+    expect(await getDenial("etcd-1", members)).to.include("separate etcd clusters: [etcd-0] and [etcd-1].");
   });
 
   const oldCluster = getNames(3).map((pod) => healthy(pod, { voters: getNames(5) }));

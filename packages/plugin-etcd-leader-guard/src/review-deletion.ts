@@ -1,11 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { DeepReadonly, Kinds } from "@gatewright/core";
 import { BREAK_GLASS_ANNOTATION, type ClusterConfig } from "./config.ts";
 import { describeError } from "./error-text.ts";
 import {
   type Member,
   moveLeader,
   NO_LEADER,
+  NO_LEASE,
   RECORD_TTL_SECONDS,
   type RecordedPod,
   type ResponsiveMember,
@@ -13,12 +13,10 @@ import {
   recordDeletion,
   refreshMembers,
 } from "./etcd.ts";
+import type { Pod, PodReader } from "./pods.ts";
 
-/**
- * Seconds after which an allowed deletion is visible in the Pod lists of all replicas. The API server also waits for
- * other webhooks, by default for 10 s.
- */
-const CACHE_DELAY_SECONDS = 20;
+/** Seconds after which an allowed deletion has begun. The API server also waits for other webhooks, by default 10 s. */
+const DELETION_DELAY_SECONDS = 20;
 /** Seconds in which the API server can repeat a review, because the Pod has changed meanwhile. */
 const REPEAT_WINDOW_SECONDS = 5;
 /** The pause between two quorum checks after a leadership transfer. */
@@ -28,12 +26,9 @@ const MIN_VOTERS = 3;
 
 const POD_PROBLEMS = { missing: "does not exist", terminating: "is being deleted", unready: "is not ready" };
 
-export type Pod = ReturnType<typeof toPod>;
-
 export interface Deletion {
   readonly pod: Pod;
-  /** The Pods of the namespace, listed before the members were queried. */
-  readonly pods: readonly Pod[];
+  readonly readPods: PodReader;
   readonly members: readonly Member[];
   readonly config: ClusterConfig;
   readonly isDryRun: boolean;
@@ -52,6 +47,8 @@ export interface Verdict {
 
 /** The result of a quorum check that has passed. */
 interface Quorum {
+  /** The Pods that the check has read. */
+  readonly pods: readonly Pod[];
   /** The member that stores the record of the deletion, and takes over if the Pod is the leader. */
   readonly successor: ResponsiveMember;
   /** The Pod's own member, if it's the leader. */
@@ -71,21 +68,6 @@ interface ClusterHealth {
   readonly isInaccessible: boolean;
 }
 
-/** Reduces a Pod to the fields that the plugin caches. */
-export function toPod({ metadata, status }: DeepReadonly<Kinds["v1/pods"]>) {
-  const { name = "", namespace, uid = "", creationTimestamp, deletionTimestamp } = metadata;
-  return {
-    name,
-    namespace,
-    uid,
-    creationTimestamp,
-    deletionTimestamp,
-    breakGlass: metadata.annotations?.[BREAK_GLASS_ANNOTATION] ?? "",
-    phase: status?.phase,
-    isReady: status?.conditions?.find(({ type }) => type === "Ready")?.status === "True",
-  };
-}
-
 /**
  * Decides whether the Pod of an etcd member can be deleted. The other healthy members must be a quorum. A leader must
  * first transfer its leadership.
@@ -98,11 +80,12 @@ export async function reviewDeletion(deletion: Deletion): Promise<Verdict> {
   if (!members.some((member) => "term" in member) && hasTerminated(pod, members)) {
     return isDryRun ? { summary: "has terminated, and no member is serving reads." } : {};
   }
-  const quorum = checkQuorum(deletion);
+  const quorum = await checkQuorum(deletion);
   if ("denial" in quorum) return quorum;
   const { successor, outgoingLeader, summary } = quorum;
   if (outgoingLeader !== undefined && config.leader === "deny") {
-    const command = `etcdctl move-leader ${BigInt(successor.id).toString(16)} --endpoints ${config.members[outgoingLeader.pod]}`;
+    const endpoint = quoteForShell(config.members[outgoingLeader.pod] ?? "");
+    const command = `etcdctl move-leader ${BigInt(successor.id).toString(16)} --endpoints ${endpoint}`;
     const advice = `First transfer the leadership to ${successor.pod}: ${command} (or set "leader: transfer").`;
     return { denial: `${summary} ${advice} ${formatOverrideHint(pod)}` };
   }
@@ -117,15 +100,18 @@ export async function reviewDeletion(deletion: Deletion): Promise<Verdict> {
 }
 
 /** Checks that the other healthy members are a quorum that accepts writes. */
-function checkQuorum({ pod, pods, members }: Deletion): Quorum | { readonly denial: string } {
+async function checkQuorum({ pod, readPods, members }: Deletion): Promise<Quorum | { readonly denial: string }> {
+  // Read the Pods after the members' record of the last deletion, so that they can't be older than that record.
+  const pods = await readPods([pod.name, ...members.map((member) => member.pod)]);
+  if (pods === undefined) return { denial: formatUnreadablePodsDenial(pod) };
   const target = members.find((member) => member.pod === pod.name);
   const health = assessHealth(members, pods);
   const { responsive, latest, problems, alarms } = health;
   // Every denial that may not resolve by itself explains how to override it.
   const advice = `${formatAdvice(health, members.length, target)} ${formatOverrideHint(pod)}`;
-  if (latest === undefined) return { denial: `may be needed, because no member is serving reads. ${advice}` };
   const clusters = groupByCluster(members, responsive);
   if (clusters.length > 1) return { denial: formatSplitDenial(pod, clusters) };
+  if (latest === undefined) return { denial: `may be needed, because no member is serving reads. ${advice}` };
 
   const { leaderId, voters } = latest;
   const healthy = responsive.filter((member) => !problems.has(member.pod));
@@ -161,7 +147,7 @@ function checkQuorum({ pod, pods, members }: Deletion): Quorum | { readonly deni
   if (isLeader && leader === undefined) return deny(advice);
   // An alarm prevents recording the deletion. Check for it here, so that a dry run gets the same denial.
   if (alarms.length > 0) return deny(advice);
-  return { successor, outgoingLeader: isLeader ? leader : undefined, summary };
+  return { pods, successor, outgoingLeader: isLeader ? leader : undefined, summary };
 }
 
 /**
@@ -169,8 +155,8 @@ function checkQuorum({ pod, pods, members }: Deletion): Quorum | { readonly deni
  * leadership. A dry run only checks for the earlier deletion.
  */
 async function commitDeletion(
-  { pod, pods, isDryRun }: Deletion,
-  { successor, outgoingLeader }: Quorum,
+  { pod, isDryRun }: Deletion,
+  { pods, successor, outgoingLeader }: Quorum,
 ): Promise<Verdict> {
   const isLeader = outgoingLeader !== undefined;
   try {
@@ -201,7 +187,7 @@ async function confirmAfterTransfer(deletion: Deletion): Promise<string | undefi
     const members = await refreshMembers(deletion.members, deletion.config);
     // Discard the last query, because the deadline may have cancelled the calls to healthy members.
     if (Date.now() + POLL_INTERVAL_MS >= deletion.deadline) return lastDenial;
-    const quorum = checkQuorum({ ...deletion, members });
+    const quorum = await checkQuorum({ ...deletion, members });
     if ("summary" in quorum && quorum.outgoingLeader === undefined) {
       const { denial } = await commitDeletion(deletion, quorum);
       return denial && `${quorum.summary} ${denial}`;
@@ -252,20 +238,21 @@ function areSplit(a: ResponsiveMember, b: ResponsiveMember): boolean {
   return haveDifferentLeaders && !(a.voters.includes(b.id) && b.voters.includes(a.id));
 }
 
-/** Describes members that form separate clusters. If one is the largest, suggests deleting a Pod outside it. */
+/** Describes members that form separate clusters. It recommends none, because even the smallest can have the data. */
 function formatSplitDenial(pod: Pod, clusters: readonly (readonly string[])[]): string {
-  const [largest = [], ...others] = clusters;
   const list = clusters.map((names) => `[${names.join(", ")}]`).join(" and ");
-  const problem = `may be needed, because the members form separate etcd clusters: ${list}. Waiting won't fix this.`;
-  const remedy = "with an empty data directory and --initial-cluster-state=existing";
-  if (others[0]?.length === largest.length) {
-    return `${problem} Choose one cluster, and add the other members to it ${remedy}. ${formatOverrideHint(pod)}`;
-  }
-  const oddPods = others.flat();
-  const [name = ""] = oddPods.includes(pod.name) ? [pod.name] : oddPods;
   return (
-    `${problem} If the first cluster has your data, add ${oddPods.join(", ")} to it again ${remedy}. ` +
-    `To delete Pod ${name}, first run: ${formatOverrideCommand({ ...pod, name })}`
+    `may be needed, because the members form separate etcd clusters: ${list}. Waiting won't fix this. ` +
+    "Find the cluster that has your data, whatever its size, and save a snapshot of it before you change any member. " +
+    formatOverrideHint(pod)
+  );
+}
+
+/** The override ends with a deletion, because an eviction doesn't contain the Pod with its annotation. */
+export function formatUnreadablePodsDenial(pod: Pick<Pod, "name" | "namespace">): string {
+  return (
+    "was not checked, because the webhook server can't read etcd's Pods from the API server. Try again, or see its log. " +
+    `To delete it anyway, which can stop etcd: ${formatOverrideCommand(pod)}, then delete the Pod instead of evicting it.`
   );
 }
 
@@ -307,8 +294,13 @@ function formatOverrideHint(pod: Pod): string {
   return `To delete it anyway, which can stop etcd: ${formatOverrideCommand(pod)}, then try again.`;
 }
 
-function formatOverrideCommand({ name, namespace }: Pod): string {
+/** Needs no quotes, because `checkConfig` and `hasMember` accept only plain names. */
+function formatOverrideCommand({ name, namespace }: Pick<Pod, "name" | "namespace">): string {
   return `kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS_ANNOTATION}=<reason>'`;
+}
+
+function quoteForShell(word: string): string {
+  return /^[\w:/.-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
 /**
@@ -320,7 +312,8 @@ async function checkLastDeletion(
   pods: readonly Pod[],
   { uid, isLeader }: { uid: string; isLeader: boolean },
 ): Promise<{ readonly waitReason?: string; readonly isRecorded?: boolean }> {
-  if (member.record === undefined) return {};
+  // A record without a lease is a copy, such as from a backup, and would never expire.
+  if (member.record === undefined || member.record.lease === NO_LEASE) return {};
   const recorded = JSON.parse(member.record.value.toString()) as RecordedPod;
   if (recorded.state === "transferring") {
     // No deletion was allowed, so the Pod itself can retry.
@@ -328,17 +321,12 @@ async function checkLastDeletion(
       ? {}
       : { waitReason: `Pod ${recorded.name} is transferring its leadership. Try again.` };
   }
-  const cachedPod = pods.find(({ name }) => name === recorded.name);
-  // Once the cache shows the deletion, the quorum check has accounted for it.
-  if (cachedPod === undefined || cachedPod.deletionTimestamp) return {};
-  if (cachedPod.uid !== recorded.uid) {
-    // A newer Pod is the replacement of the deleted one. Otherwise, the cache hasn't even seen the recorded Pod.
-    const isReplaced = Date.parse(cachedPod.creationTimestamp ?? "") > Date.parse(recorded.creationTimestamp);
-    return isReplaced ? {} : { waitReason: "This server's Pod cache is out of date. Try again." };
-  }
+  // Once the Pod is terminating, gone or replaced, the quorum check has accounted for its deletion.
+  const isPending = pods.some((pod) => pod.uid === recorded.uid && !pod.deletionTimestamp);
+  if (!isPending) return {};
   const ageSeconds = await readRecordAgeSeconds(member);
   if (recorded.uid !== uid) {
-    const waitSeconds = CACHE_DELAY_SECONDS - ageSeconds;
+    const waitSeconds = DELETION_DELAY_SECONDS - ageSeconds;
     if (waitSeconds <= 0) return {};
     return { waitReason: `Pod ${recorded.name} is being deleted. Try again in ${waitSeconds} s.` };
   }

@@ -65,6 +65,13 @@ export async function readRecordLease(etcd: EtcdCluster): Promise<{ ID?: string;
   return etcd.call("/v3/lease/timetolive", { ID: kvs[0].lease });
 }
 
+/** Writes the record again without its lease, as tools do that copy or restore single keys. */
+export async function copyRecord(etcd: EtcdCluster, changes: object = {}): Promise<void> {
+  const { kvs } = await etcd.call("/v3/kv/range", { key: RECORD_KEY });
+  const record = { ...JSON.parse(atob(kvs[0].value)), ...changes };
+  await etcd.call("/v3/kv/put", { key: RECORD_KEY, value: btoa(JSON.stringify(record)) });
+}
+
 export async function deleteRecord(etcd: EtcdCluster): Promise<void> {
   await etcd.call("/v3/kv/deleterange", { key: RECORD_KEY });
 }

@@ -1,10 +1,12 @@
-import { readFile } from "node:fs/promises";
+import { mkdtemp, readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { connectCluster } from "@gatewright/kubernetes";
 import guard from "@gatewright/plugin-etcd-leader-guard";
-import { type EtcdCluster, startEtcd } from "@gatewright/test-helpers";
+import { type EtcdCluster, startEtcd, startTcpProxy, type TcpProxy } from "@gatewright/test-helpers";
 import { type ApiRequest, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { after, before, beforeEach, describe, it } from "mocha";
+import { after, afterEach, before, beforeEach, describe, it } from "mocha";
+import { writeKubeconfig } from "../../../../packages/kubernetes/test/kubeconfig.ts";
 import { type AuditEvent, getSharedCluster } from "../shared-control-plane.ts";
 import { useTestBed } from "../test-fixture.ts";
 
@@ -16,6 +18,8 @@ const names = ["etcd-0", "etcd-1", "etcd-2"];
 describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
   const bed = useTestBed();
   let etcd: EtcdCluster;
+  /** Carries the calls of the guard to the API server. */
+  let proxy: TcpProxy;
   const pods = () => `/api/v1/namespaces/${bed.namespace}/pods`;
   const patch = (path: string, body: object) => bed.plane.request(`${pods()}/${path}`, { method: "PATCH", body });
   /** Returns the UIDs of the Pods that exist now. */
@@ -31,11 +35,19 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     const members = Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint]));
     const clusters = [{ name: "main", namespace: bed.namespace, members }];
     const namespaceSelector = { matchLabels: { "kubernetes.io/metadata.name": bed.namespace } };
+    proxy = await startTcpProxy(Number(new URL(bed.plane.url).port));
+    await bed.kubectl(["create", "serviceaccount", "guard"]);
+    await bed.kubectl(["create", "role", "guard", "--verb=get", "--resource=pods"]);
+    await bed.kubectl(["create", "rolebinding", "guard", "--role=guard", `--serviceaccount=${bed.namespace}:guard`]);
+    const kubeconfig = await writeKubeconfig(await mkdtemp(join(bed.cluster.folder, "guard-")), {
+      cluster: { server: `https://127.0.0.1:${proxy.port}`, "certificate-authority": bed.plane.caFile },
+      user: { token: (await bed.kubectl(["create", "token", "guard"])).stdout.trim() },
+    });
     await bed.serve([guard({ clusters })], {
       webhook,
       failurePolicy: "Fail",
       namespaceSelector,
-      server: { cluster: () => connectCluster({ kubeconfig: bed.plane.kubeconfig }) },
+      server: { cluster: () => connectCluster({ kubeconfig }) },
     });
     const template = {
       metadata: { labels },
@@ -55,7 +67,8 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     });
     expect(exitCode, stderr).to.equal(0);
   });
-  after(() => etcd?.stop());
+  afterEach(() => proxy?.forward());
+  after(() => Promise.all([etcd?.stop(), proxy?.close()]));
   beforeEach("report all Pods as ready, and allow the next deletion", async () => {
     const conditions = [{ type: "Ready", status: "True" }];
     for (const name of names) {
@@ -152,6 +165,27 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
       .filter(({ objectRef }) => objectRef?.namespace === bed.namespace)
       .flatMap(({ annotations = {} }) => annotations[`${webhook}/break-glass`] ?? []);
     expect(audited).to.deep.equal(["its disk is broken"]);
+  });
+
+  it("denies a second deletion while its connection to the API server stalls, but allows break-glass", async () => {
+    const remove = (name: string) => bed.plane.request(`${pods()}/${name}`, { method: "DELETE" });
+    const evict = (name: string) =>
+      bed.plane.request(`${pods()}/${name}/eviction`, { body: { ...eviction, metadata: { name } } });
+    // The finalizer keeps the Pod terminating while its member still responds, like a member that is slow to stop.
+    await patch("etcd-1", { metadata: { finalizers: ["example.com/hold"] } });
+    proxy.blackHole();
+    try {
+      // This deletion leaves no key in etcd, like one that was allowed more than 30 s ago.
+      await patch("etcd-1", { metadata: { annotations: { "etcd-leader-guard.gatewright.dev/break-glass": "stall" } } });
+      expect((await remove("etcd-1")).status).to.equal(200);
+      const responses = await Promise.all([remove("etcd-2"), evict("etcd-2")]);
+      expect(responses.map(({ status }) => status)).to.deep.equal([403, 429]);
+      for (const { text } of responses) expect(text).to.include("can't read etcd's Pods");
+      proxy.forward();
+      expect((await remove("etcd-2")).text).to.include("Pod etcd-1 is being deleted.");
+    } finally {
+      await patch("etcd-1", { metadata: { finalizers: null } });
+    }
   });
 
   it("keeps two Pods of a StatefulSet that is scaled to zero, until the README's procedure is followed", async () => {
