@@ -1,5 +1,5 @@
 import { creates, PluginTester, updates } from "@gatewright/testing";
-import { createPod, type PodSecurity, pod, withSpec } from "../test/pod.ts";
+import { createPod, type PodSecurity, pod, withManagedFields, withSpec } from "../test/pod.ts";
 import plugin from "./index.ts";
 import type { SecurityContext } from "./pod-security.ts";
 
@@ -56,6 +56,14 @@ PluginTester.run("run-as-nonroot", plugin, {
     sets("a Pod with a uid", { runAsUser: 1000 }, { runAsNonRoot: true, runAsUser: 1000 }),
     sets("a Pod with uid 0, which asks for root", root, asksForRoot),
     sets("a Pod in which one container asks for root and another sets nothing", {}, defaults, [asksForRoot, {}]),
+    ...[{}, { runAsUser: 1000 }].map((own) => ({
+      name: `an init container and a container with only uid 0 beside a plain one, in a Pod with ${JSON.stringify(own)}`,
+      request: creates(withSpec({ initContainers: [{ name: "i", securityContext: root }] }, pod(own, [{}, root]))),
+      object: withSpec(
+        { initContainers: [{ name: "i", securityContext: asksForRoot }] },
+        pod({ ...defaults, ...own }, [{}, asksForRoot]),
+      ),
+    })),
     sets("a Pod with a container that sets runAsNonRoot: false, but no uid", {}, defaults, [{ runAsNonRoot: false }]),
     sets("a Pod without containers, to which a later webhook may add some", {}, defaults, []),
     {
@@ -113,12 +121,18 @@ PluginTester.run("run-as-nonroot", plugin, {
       "containers[1].securityContext.runAsUser",
       POD_UID_CONFLICT,
     ),
-    denies(
-      "a container with only uid 0, beside one that needs the defaults",
-      [{}, root, {}],
-      "containers[0].securityContext.runAsUser",
-      INHERITED,
-    ),
+    {
+      name: "a container with only uid 0, if another mutator has set runAsNonRoot",
+      request: creates(withSpec({ securityContext: { runAsNonRoot: true } }, withManagedFields(pod({}, [root])))),
+      field: "spec.containers[0].securityContext.runAsUser",
+      message: INHERITED,
+    },
+    {
+      name: "a container with only uid 0, if the Pod's creator has chosen the same values as the defaults",
+      request: creates(withManagedFields(pod(defaults, [root, {}]))),
+      field: "spec.containers[0].securityContext.runAsUser",
+      message: INHERITED,
+    },
     {
       name: "a root init container in a Pod that sets runAsNonRoot: true",
       request: creates(withSpec({ securityContext: imageUser }, withRootInit)),
@@ -128,7 +142,7 @@ PluginTester.run("run-as-nonroot", plugin, {
     {
       name: "a Pod with uid 0 in containers and init containers, with all fields in one response",
       request: creates(
-        withSpec({ initContainers: [{ name: "i0" }, { name: "i1", securityContext: root }] }, pod({}, [root])),
+        withSpec({ initContainers: [{ name: "i0" }, { name: "i1", securityContext: root }] }, pod(defaults, [root])),
       ),
       messages: ["spec.initContainers[1]", "spec.containers[0]"].map((at) => ({
         field: `${at}.securityContext.runAsUser`,
@@ -236,6 +250,7 @@ PluginTester.run("run-as-nonroot: strict", plugin, {
       field: "spec.initContainers[0].securityContext.runAsUser",
       message: ROOT,
     },
+    denies("uid 0 in a container beside a plain one", [{}, root, {}], "containers[0].securityContext.runAsUser", ROOT),
     denies("uid 0 in a container", [imageUser, root], "containers[0].securityContext.runAsUser", ROOT),
     denies(
       "runAsNonRoot: true and uid 0 in a Pod, with one message",

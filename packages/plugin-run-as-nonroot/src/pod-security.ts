@@ -1,4 +1,4 @@
-import type { DeepReadonly, Kinds } from "@gatewright/core";
+import type { DeepReadonly, Kinds, ObjectMeta } from "@gatewright/core";
 
 export type PodSpec = NonNullable<Kinds["v1/pods"]["spec"]>;
 
@@ -30,6 +30,11 @@ interface NodeRequirement {
   readonly key: string;
   readonly operator: string;
   readonly values?: readonly string[];
+}
+
+/** The fields that an entry of `managedFields` owns, as a tree. */
+interface FieldSet {
+  readonly [key: string]: FieldSet | undefined;
 }
 
 const CONTAINER_LISTS = ["initContainers", "containers", "ephemeralContainers"] as const;
@@ -73,6 +78,19 @@ export function mergeSecurityContext(podContext: SecurityContext, ownContext: Se
 /** Returns whether a container neither prevents root nor chooses its uid. As for a Pod, uid 0 asks for root. */
 export function needsDefaults({ runAsNonRoot, runAsUser }: SecurityContext): boolean {
   return runAsNonRoot !== true && typeof runAsUser !== "number";
+}
+
+/**
+ * Returns whether the creator of a new Pod has set a field of its `securityContext`. The API server records the
+ * creator's fields in `managedFields` before it calls webhooks. Without that record, this is true.
+ */
+export function isSetByCreator(
+  { managedFields = [] }: DeepReadonly<ObjectMeta>,
+  field: keyof SecurityContext,
+): boolean {
+  const ownsField = ({ fieldsV1 }: { readonly fieldsV1?: unknown }): boolean =>
+    (fieldsV1 as FieldSet | undefined)?.["f:spec"]?.["f:securityContext"]?.[`f:${field}`] !== undefined;
+  return managedFields.length === 0 || managedFields.some(ownsField);
 }
 
 /** Formats the requested privileges that usually only root can use, such as `NET_ADMIN, SYS_TIME`, or returns "". */

@@ -3,7 +3,7 @@ import { admit, createPipeline, creates, type Pipeline } from "@gatewright/testi
 import { expect } from "chai";
 import fc from "fast-check";
 import { after, before, describe, it } from "mocha";
-import { type ContainerSecurity, createPod, type PodSecurity } from "../test/pod.ts";
+import { type ContainerSecurity, createPod, type PodSecurity, withManagedFields } from "../test/pod.ts";
 import plugin from "./index.ts";
 import type { SecurityContext } from "./pod-security.ts";
 
@@ -96,7 +96,7 @@ describe("run-as-nonroot, for any Pod", () => {
 
   /** Runs the mutating and the validating webhook. Returns the spec that would be stored, and the denials. */
   const create = async (pipeline: Pipeline, pod: PodSecurity) => {
-    const { object, patches, status } = await admit(pipeline, creates(createPod(pod)));
+    const { object, patches, status } = await admit(pipeline, creates(withManagedFields(createPod(pod))));
     return {
       spec: object?.["spec"] as PodSecurity,
       patches,
@@ -170,6 +170,7 @@ describe("run-as-nonroot, for any Pod", () => {
       [{ containers: [nonRoot, { name: "plain" }] }, undefined, "containers", {}],
       [{ containers: [{ name: "plain" }] }, nonRoot.securityContext, "containers", {}],
       [{ containers: [{ name: "plain" }] }, { runAsUser: 0 }, "initContainers", {}],
+      [{ securityContext: { runAsUser: 1 }, containers: [{ name: "plain" }] }, { runAsUser: 0 }, "containers", {}],
       [{ containers: [nonRoot] }, asksForRoot, "initContainers", {}],
       [{ containers: [{ name: "root", securityContext: asksForRoot }] }, nonRoot.securityContext, "containers", {}],
     ];
@@ -198,6 +199,11 @@ describe("run-as-nonroot, for any Pod", () => {
     }
   });
 
+  test("denies a Pod only because of a runAsNonRoot: true that its creator has set", async (pod) => {
+    const setsNonRoot = [pod, ...allContainers(pod)].some(({ securityContext }) => securityContext?.runAsNonRoot);
+    if (!setsNonRoot) expect((await create(lenient, pod)).denials).to.deep.equal([]);
+  });
+
   for (const runAsUser of [1234, null]) {
     test(`starts a root image as root only if the Pod asks for root, with runAsUser: ${runAsUser}`, async (pod) => {
       const { spec, denials } = await create(runAsUser === null ? withoutUser : lenient, pod);
@@ -216,8 +222,9 @@ describe("run-as-nonroot, for any Pod", () => {
     const started = allContainers(spec).map((container) => getStartUid(spec, container, 0));
     if (denials.length === 0) expect(started).not.to.include(0);
     else {
-      const lenientDenials = (await create(lenient, pod)).denials;
-      expect(started.includes(0) || lenientDenials.length > 0).to.be.true;
+      const inLenient = await create(lenient, pod);
+      const startsAsRoot = allContainers(inLenient.spec).some((own) => getStartUid(inLenient.spec, own, 0) === 0);
+      expect(startsAsRoot || inLenient.denials.length > 0).to.be.true;
     }
   });
 });

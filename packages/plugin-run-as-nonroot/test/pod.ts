@@ -17,7 +17,7 @@ export interface PodSecurity extends DeepReadonly<Pick<Partial<PodSpec>, "os" | 
 export interface TestPod {
   readonly apiVersion: "v1";
   readonly kind: "Pod";
-  readonly metadata: { readonly name: string };
+  readonly metadata: { readonly name: string; readonly managedFields?: readonly object[] };
   readonly spec: PodSecurity;
 }
 
@@ -40,4 +40,12 @@ export function createPod(spec: PodSecurity): TestPod {
 /** Returns a copy of a test pod with more fields in its spec. */
 export function withSpec(spec: PodSecurity, base: TestPod): TestPod {
   return createPod({ ...base.spec, ...spec });
+}
+
+/** Adds the `managedFields` in which the API server records the pod-level settings that the creator has sent. */
+export function withManagedFields(base: TestPod): TestPod {
+  const sent = Object.entries(base.spec.securityContext ?? {}).filter(([, value]) => value !== null);
+  const fieldsV1 = { "f:spec": { "f:securityContext": Object.fromEntries(sent.map(([key]) => [`f:${key}`, {}])) } };
+  const managedFields = [{ manager: "kubectl", operation: "Update", fieldsType: "FieldsV1", fieldsV1 }];
+  return { ...base, metadata: { ...base.metadata, managedFields } };
 }

@@ -1,3 +1,4 @@
+import { definePlugin } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
@@ -39,6 +40,47 @@ describe("run-as-nonroot, for a Pod that exists", () => {
       const { spec } = (await bed.plane.request(pod)).body;
       expect(spec.securityContext).to.include({ runAsNonRoot: true, runAsUser: 1234 });
       expect(JSON.stringify(spec)).not.to.include('"runAsUser":0');
+    });
+  }
+});
+
+describe("run-as-nonroot, for a container with only uid 0 beside a plain one", () => {
+  const bed = useTestBed();
+  const rootContainer = { ...main, name: "root", ...asRoot };
+  const injector = definePlugin({
+    name: "injector",
+    mutate: {
+      on: { "v1/pods": ["CREATE"] },
+      handle({ object: { metadata, spec } }) {
+        if (spec && metadata.labels?.["inject"]) spec.initContainers ??= [structuredClone(rootContainer)];
+      },
+    },
+  });
+  before("start the plugin, and an injector that runs after it", async () => {
+    await bed.serve([runAsNonRoot()], { webhook: "a.example.com", registration: { name: "a-defaults" } });
+    await bed.serve([injector()], { webhook: "z.example.com", registration: { name: "z-injector" } });
+  });
+
+  const cases: [name: string, labels: object, spec: object][] = [
+    ["an init container", {}, { initContainers: [rootContainer] }],
+    ["a sidecar", {}, { initContainers: [{ ...rootContainer, restartPolicy: "Always" }] }],
+    ["a regular container", {}, { containers: [main, rootContainer] }],
+    ["an injected container", { inject: "true" }, {}],
+  ];
+  for (const [name, labels, spec] of cases) {
+    it(`admits ${name}, unless the Pod's creator has set runAsNonRoot: true`, async () => {
+      const create = (securityContext: object) =>
+        bed.plane.request(`/api/v1/namespaces/${bed.namespace}/pods`, {
+          body: { metadata: { generateName: "a-", labels }, spec: { containers: [main], securityContext, ...spec } },
+        });
+      const defaults = { runAsNonRoot: true, runAsUser: 1234 };
+      const { status, text, body } = await create({});
+      expect(status, text).to.equal(201);
+      expect(body.spec.securityContext).to.deep.equal(defaults);
+      const [plain, root] = [...body.spec.containers, ...(body.spec.initContainers ?? [])];
+      expect(plain).not.to.have.property("securityContext");
+      expect(root.securityContext).to.deep.equal({ runAsNonRoot: false, runAsUser: 0 });
+      expect((await create(defaults)).text).to.include("uid 0 is root, but the Pod has runAsNonRoot: true");
     });
   }
 });
