@@ -96,6 +96,7 @@ function toConfigBlock({ name, plugin, example }: Policy): string {
   const entry = {
     plugin: `@gatewright/policies/${name}`,
     ...(enforceOnce !== undefined && { enforcement: "warn" }),
+    ...example.entry,
     ...(hasConfig && { config }),
   };
   // Recommend `podTemplates` for Pod policies, so that a Deployment whose Pods would be denied is denied, too.

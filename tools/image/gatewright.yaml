@@ -15,3 +15,4 @@ webhooks:
         enforcement: warn
       - plugin: "@gatewright/policies/required-resources"
         enforcement: warn
+        podTemplates: "off" # a LimitRange adds its defaults to Pods, but not to their templates

@@ -4,7 +4,7 @@ import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readLicenses } from "@gatewright/ui/licenses";
 import { type BuildOptions, build, type Plugin } from "esbuild";
-import { readCatalog, readRecipes } from "./read-examples.ts";
+import { readCatalog, readEntrySettings, readRecipes } from "./read-examples.ts";
 import { type Entry, getExample, getModuleName } from "./src/catalog.ts";
 import type { ReviewFunction } from "./src/messages.ts";
 import { initialState } from "./src/state.ts";
@@ -89,6 +89,7 @@ class Bundler {
 function createSandboxModules(catalog: readonly Entry[], bundler: Bundler): Generators {
   return {
     libraries: async () => toModule(await bundler.bundleSandboxScript("libraries", { globalName: "libraries" })),
+    "entry-settings": async () => toModule(await readEntrySettings()),
     policies: () =>
       `${catalog.map(({ name }, index) => `import p${index} from "${getModuleName(name)}";`).join("")}
        export default { ${catalog.map(({ name }, index) => `"${name}": p${index}`).join()} }`,

@@ -20,6 +20,7 @@ const readText = (file: string) => readFileSync(file, "utf8");
 interface ExampleFile {
   config?: object;
   webhook?: object;
+  entry?: object;
   namespaceLabels?: Record<string, string>;
   existing?: KubernetesObject[];
   allowed?: KubernetesObject[];
@@ -68,6 +69,11 @@ export async function readCatalog(): Promise<Entry[]> {
       state: { ...toSharedState(example), policies, runsCode: false },
     };
   });
+}
+
+/** Returns the settings that a policy's page has on its entry in `plugins`, by the name of the policy. */
+export async function readEntrySettings(): Promise<Record<string, object | undefined>> {
+  return Object.fromEntries((await readBuiltinPolicies()).map(({ name, example }) => [name, example.entry]));
 }
 
 export function readRecipes(): Entry[] {

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { KubernetesObject, Plugin, PluginFactory } from "@gatewright/core";
+import type { KubernetesObject, Plugin, PluginEntry, PluginFactory } from "@gatewright/core";
 import { loadWebhooks, validatesPods } from "@gatewright/core/config";
 import { parse } from "yaml";
 
@@ -20,6 +20,8 @@ export interface Example {
   enforceOnce?: string;
   /** For the page: settings of the webhook, such as `namespaceSelector`. @default `podTemplates` for Pods */
   webhook?: object;
+  /** For the page and the playground: settings of the policy's entry in `plugins`. */
+  entry?: Pick<PluginEntry, "podTemplates">;
   /** Labels of the namespace that the objects are in. */
   namespaceLabels?: Record<string, string>;
   /** Objects that are older than the policy. The policy also applies to their namespaces. */

@@ -191,6 +191,8 @@ describe("the documented commands that delete objects", () => {
     await shell("kubectl delete -f hook-manifests.yaml");
     const cleanUp = await findBlock("docs/deploying.md", "delete secrets");
     await shell(cleanUp.replace(/^name=.*/, "name=hook namespace=platform"));
+    expect(await readState()).to.include("gatewright-name.platform");
+    await shell(`namespace=platform\n${await findBlock("docs/deploying.md", "tenancy.gatewright.dev/creator-id")}`);
     expect(await readState()).to.equal(original);
   });
 

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Server } from "@gatewright/core";
 import { loadConfigFile } from "@gatewright/server";
-import { startTestServer } from "@gatewright/testing/control-plane";
+import { startTestServer, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse } from "yaml";
@@ -57,5 +57,36 @@ describe("the configurations on the policies' pages, merged", () => {
     const body = { metadata: { name: "misplaced" } };
     const { text } = await bed.plane.request("/api/v1/namespaces/default/configmaps?dryRun=All", { body });
     expect(text).to.include("objects are not allowed in the default namespace");
+  });
+});
+
+describe("the pages of policies that check resources, enforced", () => {
+  const bed = useTestBed();
+  const deploy = () => bed.kubectl("create deployment web --image=nginx --dry-run=server".split(" "));
+  const run = () => bed.kubectl("run web --image=nginx --dry-run=server".split(" "));
+
+  it("admit a Deployment that relies on a LimitRange's defaults, and still check Pods", async () => {
+    const merged = mergePages()["policies.example.com"] ?? expect.fail();
+    const entries = (merged.plugins as { plugin: string; enforcement?: string }[]).filter(({ plugin }) =>
+      /required-resources|limit-request-ratio/.test(plugin),
+    );
+    expect(entries.map(({ enforcement }) => enforcement)).to.deep.equal(["warn", "warn"]);
+    const plugins = entries.map((entry) => ({ ...entry, enforcement: "enforce" }));
+    const file = join(bed.cluster.folder, "resource-pages.yaml");
+    await writeFile(file, JSON.stringify({ webhooks: { "policies.example.com": { ...merged, plugins } } }));
+    const { webhooks } = await loadConfigFile(file, { importPlugin: (name) => import(name) });
+    const server = await startTestServer(bed.plane, { webhooks, log: "silent" });
+    try {
+      expect((await run()).stderr)
+        .to.include("is required")
+        .and.include("set at most 2 times");
+      const limits = [{ type: "Container", default: { cpu: "1", memory: "64Mi" } }];
+      const limitRange = { apiVersion: "v1", kind: "LimitRange", metadata: { name: "defaults" }, spec: { limits } };
+      await bed.kubectl(["create", "--filename=-"], limitRange);
+      await waitUntil(async () => (await run()).exitCode === 0, { what: "the LimitRange" });
+      expect(await deploy()).to.include({ exitCode: 0, stderr: "" });
+    } finally {
+      await server.close();
+    }
   });
 });

@@ -107,7 +107,7 @@ describe("a mutating webhook with reinvocationPolicy IfNeeded", () => {
   });
 
   it("reviews the containers that another webhook has added", async () => {
-    await serveSidecar({ runAsUser: 0 });
+    await serveSidecar({ runAsUser: 0, runAsNonRoot: true });
     const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("rooted"));
     expect(stderr).to.include(`admission webhook "${webhookName}" denied the request: `);
     expect(stderr).to.include("spec.containers[1]");

@@ -134,7 +134,7 @@ describe("playground, compared with a real API server", () => {
 
       const settings = example.webhook ?? { podTemplates: await getPodTemplates(plugin(example.config)) };
       const server = await createServer({
-        webhooks: { [WEBHOOK_NAME]: { ...settings, plugins: [plugin(example.config)] } },
+        webhooks: { [WEBHOOK_NAME]: { ...settings, plugins: [{ plugin: plugin(example.config), ...example.entry }] } },
         cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
         port: 0,
         host: "127.0.0.1",

@@ -30,6 +30,12 @@ declare module "bundled:policies" {
   export default policies;
 }
 
+/** The settings that a policy's page has on its entry in `plugins`, by the name of the policy. */
+declare module "bundled:entry-settings" {
+  const settings: Record<string, Pick<import("@gatewright/core").PluginEntry, "podTemplates"> | undefined>;
+  export default settings;
+}
+
 /** The bundled source of `sandbox/libraries.ts`. */
 declare module "bundled:libraries" {
   const source: string;

@@ -169,6 +169,13 @@ describe("the playground page", () => {
     expect(await editor("gatewright.yaml").inputValue()).to.contain("enforcement: enforce");
   });
 
+  it("exports required-resources without podTemplates, because a LimitRange's defaults only reach Pods", async () => {
+    await page.goto(playground.toLink({ manifest: DEPLOYMENT, policies: { "required-resources": {} } }));
+    await waitForResult(page, "Allowed: Deployment shop");
+    await tab("Export").click();
+    expect(await editor("gatewright.yaml").inputValue()).to.match(/required-resources"?\n +podTemplates: ["']?off/);
+  });
+
   it("shows the first result with at most 150 KB, without the worker, the editor and the compiler", async () => {
     await page.route(/\/(?:editor-|examples-|libraries-|sandbox\.html)/, () => {});
     await page.goto(playground.url, { waitUntil: "commit" });

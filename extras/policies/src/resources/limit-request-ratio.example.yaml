@@ -1,8 +1,8 @@
 config:
   maxLimitRequestRatio: { memory: 2 }
+entry: { podTemplates: "off" }
 note: |
-  If you rely on LimitRange defaults, set `podTemplates: off`. Those defaults are only applied when a Pod is created, so
-  they don't appear in a Deployment's Pod template.
+  `podTemplates` is off because a LimitRange adds its defaults to Pods, but not to a Deployment's Pod template.
 allowed:
   - apiVersion: v1
     kind: Pod

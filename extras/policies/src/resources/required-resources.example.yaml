@@ -1,12 +1,12 @@
 config:
   requests: [cpu, memory]
   limits: [memory]
+entry: { podTemplates: "off" }
 note: |
   Many Helm charts don't set resource requests or limits. Use [default-resources](default-resources.md) to fill them in
   before this policy checks the Pod.
 
-  If you rely on LimitRange defaults, set `podTemplates: off`. Those defaults are only applied when a Pod is created, so
-  they don't appear in a Deployment's Pod template.
+  `podTemplates` is off because a LimitRange adds its defaults to Pods, but not to a Deployment's Pod template.
 existing:
   - apiVersion: apps/v1
     kind: Deployment

@@ -71,5 +71,5 @@ function collectTests(plugin: PluginFactory, suite: PluginSuite<undefined>): Tes
 
 /** Returns the commands in a message of PluginTester. */
 export function listCommands(message: string): string[] {
-  return message.match(/(?<=^ +)kubectl .*/gm) ?? [];
+  return message.match(/(?<=^ +)(?:printf|kubectl) .*/gm) ?? [];
 }

@@ -13,6 +13,7 @@ const HOOKS = {
   scaling: { on: { "apps/v1/deployments/scale": ["UPDATE"] } },
   ingresses: { on: { "networking.k8s.io/v1/ingresses": WRITES } },
   pods: { on: { "v1/pods": ["CREATE"] } },
+  labeled: { on: { "v1/pods": ["CREATE"] }, objectLabel: "a" },
   "more-pods": { on: { "v1/pods": ["CREATE"] } },
   namespaces: { on: { "v1/namespaces": ["CREATE"] } },
   everything: { on: { "*/*/*": ["*"] }, scope: "Namespaced" },
@@ -65,6 +66,7 @@ export default definePlugin({ name: "${name}", validate: { ...${JSON.stringify(h
     "it adds a cluster-scoped resource": ["namespaces", { plugins: [use("everything"), use("namespaces", warn)] }],
     "it adds a wildcard": ["*", { plugins: [use("pods"), use("everything", warn)] }],
     "it adds users that the enforced plugin exempts": ["pods", { plugins: [use("exempting"), use("pods", warn)] }],
+    "it adds objects without the enforced plugin's label": ["pods", { plugins: [use("labeled"), use("pods", warn)] }],
     "it adds Pod templates": [
       "deployments, statefulsets",
       { plugins: [use("pods"), use("more-pods", { ...warn, podTemplates: "warn" })] },

@@ -52,6 +52,7 @@ const CLUSTER_RESOURCES = [
   "apis/rbac.authorization.k8s.io/v1/rolebindings",
   "apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
   "apis/rbac.authorization.k8s.io/v1/roles",
+  "apis/coordination.k8s.io/v1/leases",
 ];
 
 const CLUSTER_SCOPED =
