@@ -6,8 +6,12 @@ import { AccessDeniedError, type RegistryError, type Repository, TooLargeError }
 import { SIGNATURE_PREDICATE } from "./verify-signature.ts";
 
 const PREDICATE_ANNOTATION = "dev.sigstore.bundle.predicateType";
-/** Limit for the signatures of one image in each format. A bundle costs two requests. */
+/** The media type of a layer with a signature in cosign's older format. */
+const OLD_SIGNATURE_TYPE = "application/vnd.dev.cosign.simplesigning.v1+json";
+/** Limit for the signatures of one image in each format and location. A referrer costs two requests. */
 const MAX_SIGNATURES = 1_000;
+/** Limit for a referrer's manifest. In the older format, it has about 8 KB for each keyless signature. */
+const MAX_REFERRER_BYTES = 256 * 1024;
 /** Limit for each field of a descriptor, in characters. */
 const MAX_FIELD_LENGTH = 16 * 1024;
 const MAX_LOG_ID_LENGTH = 128;
@@ -44,8 +48,8 @@ class SignatureReader {
   }
 
   /** Returns the content at a path, or undefined if it's missing, unreadable or too large for a signature. */
-  read(path: string): Promise<Buffer | undefined> {
-    return this.#repository.get(path, MAX_SIGNATURE_BYTES).catch((error: RegistryError) => {
+  read(path: string, maxBytes = MAX_SIGNATURE_BYTES): Promise<Buffer | undefined> {
+    return this.#repository.get(path, maxBytes).catch((error: RegistryError) => {
       if (!(error instanceof TooLargeError)) this.#failure ??= error;
       return undefined;
     });
@@ -59,29 +63,45 @@ class SignatureReader {
   }
 }
 
-/** Yields a parser for each unverified signature of a digest: first bundles, then cosign's older format. */
+/** Yields a parser for each unverified signature of a digest: first its referrers, then cosign's `.sig` tag. */
 export async function* findSignatures(repository: Repository, digest: string): AsyncGenerator<() => Signature> {
   const tag = digest.replace(":", "-");
   const reader = new SignatureReader(repository);
   // Fall back to the tag under which registries without the referrers API store the same list.
   const referrers =
     (await reader.list(`referrers/${digest}`, "manifests")) ?? (await reader.list(`manifests/${tag}`, "manifests"));
+  let remainingOldSignatures = MAX_SIGNATURES;
   for (const referrer of referrers ?? []) {
-    const [layer] = listDescriptors(await reader.read(`manifests/${referrer.digest}`), "layers");
-    if (!layer?.mediaType.startsWith(BUNDLE_TYPE_PREFIX)) continue;
-    const text = await reader.read(`blobs/${layer.digest}`);
-    if (text !== undefined) yield () => ({ bundle: JSON.parse(text.toString()) });
+    const layers = listDescriptors(await reader.read(`manifests/${referrer.digest}`, MAX_REFERRER_BYTES), "layers");
+    const [layer] = layers;
+    if (layer?.mediaType.startsWith(BUNDLE_TYPE_PREFIX)) {
+      const text = await reader.read(`blobs/${layer.digest}`);
+      if (text !== undefined) yield () => ({ bundle: JSON.parse(text.toString()) });
+    }
+    // `cosign sign --registry-referrers-mode=oci-1-1` stores the older format as a referrer.
+    const oldLayers = layers
+      .filter(({ mediaType }) => mediaType === OLD_SIGNATURE_TYPE)
+      .slice(0, remainingOldSignatures);
+    remainingOldSignatures -= oldLayers.length;
+    yield* readOldSignatures(reader, oldLayers);
   }
+  yield* readOldSignatures(reader, (await reader.list(`manifests/${tag}.sig`, "layers")) ?? []);
+  await reader.throwDeferredError(digest);
+}
+
+async function* readOldSignatures(
+  reader: SignatureReader,
+  layers: readonly Descriptor[],
+): AsyncGenerator<() => Signature> {
   // Reuse the previous download, because the signatures of an image usually share their payload.
   let lastDownload: { digest: string; payload: Buffer | undefined } | undefined;
-  for (const layer of (await reader.list(`manifests/${tag}.sig`, "layers")) ?? []) {
+  for (const layer of layers) {
     if (lastDownload?.payload === undefined || lastDownload.digest !== layer.digest) {
       lastDownload = { digest: layer.digest, payload: await reader.read(`blobs/${layer.digest}`) };
     }
     const { payload } = lastDownload;
     if (payload !== undefined) yield () => convertOldSignature(layer, payload);
   }
-  await reader.throwDeferredError(digest);
 }
 
 /** Returns the entries of an index or a manifest that can be signatures, the newest first. */

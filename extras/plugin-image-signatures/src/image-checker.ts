@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { TrustMaterial } from "@sigstore/verify";
 import { type Config, getRegistryUrl } from "./config.ts";
 import { findSignatures } from "./find-signatures.ts";
-import { expandPrefix, getRepositoryName, hasPathPrefix, type Image, type Pod } from "./images.ts";
+import type { Image, Pod } from "./images.ts";
 import {
   decodeSignature,
   encodeSignature,
@@ -11,7 +11,7 @@ import {
   type KnownImages,
   readAnnotation,
 } from "./known-images.ts";
-import type { Login } from "./pull-secrets.ts";
+import { type Login, selectLogins } from "./pull-secrets.ts";
 import type { Signature } from "./rebuild-signature.ts";
 import { createDispatcher, RegistryError, Repository } from "./registry.ts";
 import { LookupQueue, waitForTurn } from "./scheduling.ts";
@@ -22,8 +22,6 @@ import { verifySignature } from "./verify-signature.ts";
 const LOOKUP_TIMEOUT_MS = 30_000;
 /** How long a review waits to learn whether a known tag has moved. */
 const KNOWN_TAG_TIMEOUT_MS = 2_000;
-/** Limits the logins tried per lookup, because each can cost two requests to the registry. */
-const MAX_LOGINS = 10;
 /** Limits on the verification errors that a denial quotes. */
 const MAX_REASONS = 3;
 const MAX_REASON_LENGTH = 300;
@@ -171,11 +169,7 @@ export class ImageChecker {
     const podLogins = await findLogins().catch((cause: unknown) => {
       throw new RegistryError("the Pod's pull secrets are unreadable", { cause });
     });
-    const repositoryName = getRepositoryName(image);
-    const logins = podLogins
-      .filter(({ prefix }) => expandPrefix(prefix).some((path) => hasPathPrefix(repositoryName, path)))
-      .map(({ auth }) => auth)
-      .slice(0, MAX_LOGINS);
+    const logins = selectLogins(podLogins, image);
     const key = hash([namespace, reference, logins]);
     let result = this.#lookups.get(key);
     if (result === undefined) {

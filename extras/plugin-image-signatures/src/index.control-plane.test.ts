@@ -2,6 +2,7 @@ import { generateKeyPairSync, sign } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { createServer, definePlugin, type Plugin, type PluginEntry, type Server } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
@@ -81,6 +82,18 @@ describe("image-signatures with cosign and a registry", () => {
           ? response.end(index)
           : url.endsWith(tag) && response.writeHead(404).end();
       expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
+    });
+
+    it("verifies the older format in a referrer, but not that of another key or another image", async () => {
+      const digest = await registry.push("shop/web:referrer");
+      await registry.signAsReferrer("shop/web:referrer", "stranger");
+      expect(await review("referrer")).to.include("signature verification failed");
+      await registry.signAsReferrer("shop/web:referrer");
+      const tag = digest.replace(":", "-");
+      expect(await crane("ls", "web")).not.to.include(`${tag}.sig`);
+      expect(await review("referrer")).to.equal(`${web}:referrer@${digest}`);
+      await crane("tag", `web:${tag}`, (await registry.push("shop/web:copy")).replace(":", "-"));
+      expect(await review("copy")).to.include("a signature of another image");
     });
 
     it("denies an unsigned digest, even if it's combined with the tag of a signed image", async () => {
@@ -298,7 +311,7 @@ describe("image-signatures with cosign and a registry", () => {
     });
   });
 
-  it("reaches a registry through the proxy of the environment", async () => {
+  it("reaches a registry through the proxy of the environment, even on a port that fetch blocks", async () => {
     const proxy = await startProxy(registry.direct);
     const { env } = process;
     process.env = {
@@ -309,17 +322,25 @@ describe("image-signatures with cosign and a registry", () => {
       no_proxy: "",
     };
     try {
-      const rules = [{ images: ["registry.invalid"], signedBy: [{ publicKey: registry.publicKey }] }];
-      const pod = toPod("registry.invalid/shop/web:bundle");
-      const plain = await admit([imageSignatures({ rules, plainHttp: ["registry.invalid"] })], creates(pod));
-      expect(plain.status).to.equal(undefined);
+      const hosts = ["registry.invalid", "registry.invalid:10080"];
+      const rules = [{ images: hosts, signedBy: [{ publicKey: registry.publicKey }] }];
+      for (const host of hosts) {
+        const request = creates(toPod(`${host}/shop/web:bundle`));
+        expect((await admit([imageSignatures({ rules, plainHttp: hosts })], request)).status, host).to.equal(undefined);
+      }
       // The registry has no TLS, so only the tunnel succeeds.
-      await admit([imageSignatures({ rules })], creates(pod));
+      await admit([imageSignatures({ rules })], creates(toPod("registry.invalid/shop/web:bundle")));
       expect(proxy.tunnels).to.include("registry.invalid:443");
     } finally {
       process.env = env;
       await proxy.close();
     }
+  });
+
+  it("follows a redirect to another server", async () => {
+    registry.intercept = ({ url }, response) =>
+      response.writeHead(307, { location: `http://${registry.direct}${url}` }).end();
+    expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
   });
 
   describe("with a faulty registry", () => {
@@ -485,7 +506,7 @@ describe("image-signatures with cosign and a registry", () => {
     describe("with a private registry", () => {
       const basic = `Basic ${btoa("shop:secret")}`;
       const imagePullSecrets = [{ name: "wrong" }, { name: "login" }];
-      const reject = (response: ServerResponse, challenge: string) =>
+      const reject = (response: ServerResponse, challenge: string | string[]) =>
         response.writeHead(401, { "www-authenticate": challenge }).end();
 
       before(async () => {
@@ -515,6 +536,57 @@ describe("image-signatures with cosign and a registry", () => {
         const image = await tagAs("private");
         expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
         expect(await create("other", toPod(image, { imagePullSecrets }))).to.include("denied access");
+      });
+
+      const bearer = () => `Bearer realm="http://${registry.host}/token",service="test"`;
+      const dialects: Record<string, { challenge: () => string | string[]; payload?: object }> = {
+        "unquoted parameters": { challenge: () => bearer().replaceAll('"', "") },
+        "Basic before Bearer": { challenge: () => `Basic realm="registry", ${bearer()}` },
+        "a header for each challenge": { challenge: () => ['Basic realm="registry"', bearer()] },
+        "an empty token beside access_token": { challenge: bearer, payload: { token: "", access_token: "granted" } },
+      };
+      for (const [index, [name, { challenge, payload = { token: "granted" } }]] of Object.entries(dialects).entries()) {
+        it(`gets a token from a registry that sends ${name}`, async () => {
+          registry.intercept = ({ url = "", headers: { authorization } }, response) =>
+            url.startsWith("/token?service=test&") && authorization === basic
+              ? response.end(JSON.stringify(payload))
+              : authorization !== "Bearer granted" && reject(response, challenge());
+          const image = await tagAs(`dialect-${index}`);
+          expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
+        });
+      }
+
+      it("gets a token that the service compresses unasked", async () => {
+        registry.intercept = ({ url = "", headers: { authorization } }, response) =>
+          url.startsWith("/token?") && authorization === basic
+            ? response.setHeader("content-encoding", "gzip").end(gzipSync('{"token":"granted"}'))
+            : authorization !== "Bearer granted" && reject(response, bearer());
+        const image = await tagAs("compressed");
+        expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
+      });
+
+      it("needs no token service if the registry offers Basic first, and accepts it", async () => {
+        registry.intercept = ({ url = "", headers }, response) =>
+          url.startsWith("/token")
+            ? response.destroy()
+            : headers.authorization !== basic && reject(response, `Basic realm="registry", ${bearer()}`);
+        const image = await tagAs("basic-first");
+        expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
+      });
+
+      it("reads a pull secret as the kubelet does: a part of a path, capitalized keys and no padding", async () => {
+        registry.intercept = ({ headers }, response) => headers.authorization !== basic && reject(response, "Basic");
+        const config = { Auths: { [`${registry.host}/sh`]: { Auth: btoa("shop:secret").replace("=", "") } } };
+        await kubectl("create -n shop -f -", {
+          apiVersion: "v1",
+          kind: "Secret",
+          metadata: { name: "handwritten" },
+          type: "kubernetes.io/dockerconfigjson",
+          stringData: { ".dockerconfigjson": JSON.stringify(config) },
+        });
+        const image = await tagAs("handwritten");
+        const pod = toPod(image, { imagePullSecrets: [{ name: "handwritten" }] });
+        expect(await create("shop", pod)).to.equal(`${image}@${digests.old}`);
       });
 
       it("keeps the login after a 403 for a missing tag", async () => {

@@ -200,15 +200,15 @@ describe("image-signatures without a registry", () => {
 
   it("keeps only the logins for the registries of the rules", () => {
     const auths = {
-      "https://index.docker.io/v1/": { auth: "hub" },
+      "https://index.docker.io/v1/": { auth: btoa("hub:secret") },
       "*.example.com/shop": { username: "a", password: "b" },
       "other.test": { auth: "other" },
     };
     const data = { ".dockerconfigjson": btoa(JSON.stringify({ auths })) };
     const secret = { type: "kubernetes.io/dockerconfigjson", data } as never;
     expect(keepLogins(secret, ["docker.io", "eu.example.com"])).to.deep.equal([
-      { prefix: "docker.io", auth: "hub" },
-      { prefix: "eu.example.com/shop", auth: btoa("a:b") },
+      { key: "docker.io/", prefix: "docker.io/", auth: btoa("hub:secret") },
+      { key: "*.example.com/shop", prefix: "eu.example.com/shop", auth: btoa("a:b") },
     ]);
   });
 

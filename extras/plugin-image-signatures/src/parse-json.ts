@@ -6,3 +6,9 @@ export function parseJson<Value>(text: Buffer | string | undefined): Value | und
     return undefined;
   }
 }
+
+/** Returns the fields of a JSON object by their lowercase names, because the kubelet and runtimes ignore the case. */
+export function readFields(object: unknown): Record<string, unknown> {
+  if (typeof object !== "object" || object === null) return {};
+  return Object.fromEntries(Object.entries(object).map(([name, value]) => [name.toLowerCase(), value]));
+}

@@ -59,6 +59,24 @@ describe("createDispatcher()", () => {
   });
 });
 
+describe("Repository.get() after a bad redirect", () => {
+  for (const location of ["/loop", "http://[", "data:text/plain,a", ["/a", "/b"]]) {
+    it(`reports a registry failure for the location ${String(location)}`, async () => {
+      const registry = await listen((_, response) =>
+        response.setHeader("location", location).writeHead(307).end("moved"),
+      );
+      const connection = { signal: new AbortController().signal, dispatcher: createDispatcher() };
+      try {
+        const repository = new Repository(`http://${registry.host}`, "web", [], connection);
+        expect(await repository.get("manifests/v1").catch((error: unknown) => error)).to.be.instanceOf(RegistryError);
+      } finally {
+        await connection.dispatcher.destroy();
+        await registry.close();
+      }
+    });
+  }
+});
+
 describe("Repository.resolve() without a digest header", () => {
   async function resolve(body: string): Promise<string> {
     const registry = await listen((_, response) => response.end(body));

@@ -80,6 +80,12 @@ export async function startRegistry(hook: Mocha.Context) {
       const flags = [`--key=${key}.key`, `--new-bundle-format=${isBundle}`];
       await run("cosign", "sign", ...offline, ...flags, `${direct}/${name}`);
     },
+    /** Signs an image with a key in cosign's older format, and stores the signature as a referrer. */
+    async signAsReferrer(name: string, key = "ci"): Promise<void> {
+      const flags = [`--key=${key}.key`, "--new-bundle-format=false", "--registry-referrers-mode=oci-1-1"];
+      const options = { cwd: folder, env: { ...env, COSIGN_EXPERIMENTAL: "1" } };
+      await promisify(execFile)(tools.cosign, ["sign", ...offline, ...flags, `${direct}/${name}`], options);
+    },
     async stop(): Promise<void> {
       await proxy.close();
       child.kill();
