@@ -9,10 +9,10 @@ const namespace = (name: string, copy?: string) => ({
   kind: "Namespace",
   metadata: { name, labels: copy ? { "example.com/copy-registry": copy } : {} },
 });
-const secret = (namespaceName: string, token: string) => ({
+const secret = (namespaceName: string, token: string, annotations = {}) => ({
   apiVersion: "v1",
   kind: "Secret",
-  metadata: { name: "registry", namespace: namespaceName },
+  metadata: { name: "registry", namespace: namespaceName, annotations },
   data: { token: btoa(token) },
 });
 
@@ -21,13 +21,15 @@ PluginTester.run(plugin, {
   patches: [{ request: creates(namespace("shop")), object: namespace("shop", "true") }],
 });
 
-it("copy-a-secret creates and updates the copies in namespaces with the label", async () => {
+it("copy-a-secret creates and updates the copies in namespaces with the label, and keeps other Secrets", async () => {
   const cluster = createFakeCluster({
     objects: [
       namespace("platform"),
       secret("platform", "new"),
       namespace("shop", "true"),
-      secret("shop", "old"),
+      secret("shop", "old", { "example.com/copy-of": "platform/registry" }),
+      namespace("billing", "true"),
+      secret("billing", "own"),
       namespace("search", "true"),
       namespace("guests", "false"),
     ],
@@ -37,5 +39,5 @@ it("copy-a-secret creates and updates the copies in namespaces with the label", 
   await cluster.close();
   const secrets = items as Kinds["v1/secrets"][];
   const found = secrets.map(({ metadata, data }) => [metadata.namespace, atob(data?.["token"] ?? "")]);
-  assert.deepEqual(Object.fromEntries(found), { platform: "new", shop: "new", search: "new" });
+  assert.deepEqual(Object.fromEntries(found), { platform: "new", shop: "new", search: "new", billing: "own" });
 });

@@ -1,14 +1,23 @@
-import { definePlugin } from "@gatewright/core";
+import { ClusterError, definePlugin } from "@gatewright/core";
 
 const SOURCE = { namespace: "platform", name: "registry" };
 const LABEL = "example.com/copy-registry";
+/** The annotation that marks a Secret as a copy. */
+const COPY_OF = "example.com/copy-of";
 
 export default definePlugin({
   name: "copy-a-secret",
   reads: {
     "v1/namespaces": ({ metadata: { name, labels, deletionTimestamp } }) =>
       labels?.[LABEL] === "true" && !deletionTimestamp ? name : undefined,
-    "v1/secrets": { names: [SOURCE.name], keep: ({ type, data }) => ({ type, data }) },
+    "v1/secrets": {
+      names: [SOURCE.name],
+      keep: ({ type, data = {}, metadata }) => ({
+        content: { type, data },
+        isCopy: metadata.annotations?.[COPY_OF] === `${SOURCE.namespace}/${SOURCE.name}`,
+        resourceVersion: metadata.resourceVersion,
+      }),
+    },
   },
   writes: { "v1/secrets": ["create", "patch"] },
   mutate: {
@@ -24,17 +33,29 @@ export default definePlugin({
     watches: { "v1/namespaces": () => SOURCE, "v1/secrets": () => SOURCE },
     async handle({ name, namespace: sourceNamespace, object: source }, { cluster, log }) {
       if (sourceNamespace !== SOURCE.namespace || source === undefined) return undefined;
+      const { type, data } = source.content;
+      const keys = Object.keys(data);
       let hasFailed = false;
       for (const namespace of await cluster.list("v1/namespaces")) {
+        if (namespace === sourceNamespace) continue;
         // Because of `names` in `reads`, this list has at most one Secret.
-        const [copy] = await cluster.list("v1/secrets", { namespace });
-        if (namespace === sourceNamespace || JSON.stringify(copy) === JSON.stringify(source)) continue;
-        const secret = { apiVersion: "v1", kind: "Secret", metadata: { name, namespace } } as const;
+        const [existing] = await cluster.list("v1/secrets", { namespace });
+        if (existing?.isCopy && JSON.stringify(existing.content) === JSON.stringify(source.content)) continue;
+        // Adopt a Secret that already has the source's content, so that it follows the next change.
+        const hasSourceData = keys.length > 0 && keys.every((key) => existing?.content.data[key] === data[key]);
+        if (existing && !existing.isCopy && !(existing.content.type === type && hasSourceData)) {
+          log.warn({ target: namespace }, "kept the namespace's own Secret: delete it to get a copy");
+          continue;
+        }
+        // The version turns a race with a user's write into a conflict. With "1", the write can only create.
+        const resourceVersion = existing?.resourceVersion ?? "1";
+        const metadata = { name, namespace, resourceVersion, annotations: { [COPY_OF]: `${sourceNamespace}/${name}` } };
         // An error in one namespace, such as a full quota, must not stop the others.
         try {
-          await cluster.apply("v1/secrets", { ...secret, ...source });
+          await cluster.apply("v1/secrets", { apiVersion: "v1", kind: "Secret", metadata, ...source.content });
         } catch (error) {
-          log.error({ err: error, target: namespace }, "cannot copy the Secret");
+          const isConflict = error instanceof ClusterError && error.reason === "Conflict";
+          if (!isConflict) log.error({ err: error, target: namespace }, "cannot copy the Secret");
           hasFailed = true;
         }
       }

@@ -1,4 +1,4 @@
-import { deletes, PluginTester, updates } from "@gatewright/testing";
+import { createFakeCluster, deletes, PluginTester, updates } from "@gatewright/testing";
 import plugin from "./protect-argo-cd.ts";
 
 const configMap = (currency: string, metadata = {}) => ({
@@ -16,6 +16,7 @@ const managed = (group: string, kind: string) => ({
   kind,
   metadata: {
     name: "settings",
+    namespace: "default",
     annotations: { "argocd.argoproj.io/tracking-id": `shop:${group}/${kind}:default/settings` },
   },
 });
@@ -24,13 +25,21 @@ const missingOwner = { apiVersion: "v1", kind: "Secret", name: "missing", uid: "
 const withRollback = { ...stored.metadata.annotations, "deprecated.deployment.rollback.to": "1" };
 const message = "the Argo CD application shop manages settings: change it in Git";
 
+const withReplicas = (kind: string, replicas: number) => ({ ...managed("apps", kind), spec: { replicas } });
+const scales = (kind: string, options = {}) =>
+  updates(withReplicas(kind, 1), withReplicas(kind, 2), { subResource: "scale", ...options });
+const workloads = ["Deployment", "StatefulSet"].map((kind) => managed("apps", kind));
+
 PluginTester.run(plugin, {
+  cluster: () => createFakeCluster({ objects: workloads }),
   allows: [
     { name: "an emergency", request: updates(stored, changed, { groups: ["on-call"] }) },
     {
       name: "a change by Argo CD",
       request: updates(stored, changed, { serviceAccount: "argocd:argocd-application-controller" }),
     },
+    { name: "scaling in an emergency", request: scales("Deployment", { groups: ["on-call"] }) },
+    { name: "scaling by KEDA", request: scales("Deployment", { serviceAccount: "keda:keda-operator" }) },
     { name: "a finalizer", request: updates(stored, configMap("EUR", { finalizers: ["a.b/c"] })) },
     {
       name: "the deletion of a copy with the original's tracking ID",
@@ -43,6 +52,8 @@ PluginTester.run(plugin, {
     { request: deletes(managed("apps", "Deployment")), message },
     { request: deletes(managed("apps", "StatefulSet")), message },
     { request: deletes(managed("", "Service")), message },
+    { request: scales("Deployment"), message },
+    { request: scales("StatefulSet"), message },
     { name: "a label", request: updates(stored, configMap("EUR", { labels: { a: "b" } })), message },
     {
       name: "the annotation that makes the Deployment controller roll back",

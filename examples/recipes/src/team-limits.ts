@@ -9,6 +9,7 @@ function getRequestedBytes(claim: DeepReadonly<Kinds[typeof CLAIMS]> | null): nu
 
 export default definePlugin({
   name: "team-limits",
+  description: "Teams have a soft limit on their storage, which concurrent claims can exceed",
   config: {
     type: "object",
     additionalProperties: false,

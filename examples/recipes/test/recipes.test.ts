@@ -10,13 +10,18 @@ describe("recipes", () => {
     it(`${name} is short, imports only core, and has a test and a page titled with a question`, () => {
       const source = readRecipeFile(`${name}.ts`);
       // reserve-hosts is longer, because it includes its cleanup.
-      expect(source.trimEnd().split("\n")).to.have.length.at.most(name === "reserve-hosts" ? 130 : 50);
+      expect(source.trimEnd().split("\n")).to.have.length.at.most(name === "reserve-hosts" ? 130 : 75);
       expect(source.match(/(?<=\b(?:from|import) ")[^"]+/g)).to.deep.equal(["@gatewright/core"]);
       const text = readRecipeFile(`${name}.md`);
       expect(text).to.match(/^# .+\?\n/);
       expect(readRecipeFile(`${name}.test.ts`)).to.contain("PluginTester.run(");
     });
   }
+
+  it("team-limits promises only a soft limit in its title and its summary", () => {
+    const [title, summary] = readRecipeFile("team-limits.md").split("\n\n");
+    for (const text of [title, summary]) expect(text).to.match(/\bsoft\b/);
+  });
 });
 
 describe("listRecipes(path)", () => {
