@@ -8,6 +8,7 @@ export const coreFolders = [
   "entries",
   "server",
   "self-test",
+  "rollout",
   "http",
   "limits",
   "tls",

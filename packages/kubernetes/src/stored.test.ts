@@ -5,16 +5,20 @@ import { connect } from "node:tls";
 import {
   type ClusterConnection,
   createServer,
-  createWebhooks,
   definePlugin,
   type KubernetesObject,
+  type Server,
+  type ServerOptions,
 } from "@gatewright/core";
+import type { RegistrationContext } from "@gatewright/core/config";
 import { expectStandby, listApplyManagers, readStoredObjects, useStoredCluster } from "@gatewright/test-helpers/stored";
+import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
 import { fingerprints } from "../test/certificate-servers.ts";
 import { untilCurrent } from "../test/installation.ts";
 import { readRegistered, startTestRegistration, type TestRegistration } from "../test/registering.ts";
+import { readRecord } from "./configurations/record.ts";
 import { selfManagedCertificate } from "./index.ts";
 import {
   getMissingConversionWarning,
@@ -35,13 +39,27 @@ const certificate = { ca: decode(secret.data["ca.crt"]), cert: decode(secret.dat
 
 const hook = { on: { "v1/configmaps": ["CREATE"] }, handle() {} } as const;
 
-/** Returns the webhooks of the server that wrote the fixtures. */
-const getWebhooks = (checksName = "checks.example.com") =>
-  ({
-    "defaults.example.com": { plugins: [definePlugin({ name: "defaults", mutate: hook })()] },
-    [checksName]: { plugins: [definePlugin({ name: "checks", validate: hook })()] },
-    "trial.example.com": { enforcement: "warn", plugins: [definePlugin({ name: "trial", validate: hook })()] },
-  }) as const;
+/** The webhooks of the server that wrote the fixtures. */
+const webhooks = {
+  "defaults.example.com": { plugins: [definePlugin({ name: "defaults", mutate: hook })()] },
+  "checks.example.com": { plugins: [definePlugin({ name: "checks", validate: hook })()] },
+  "trial.example.com": { enforcement: "warn", plugins: [definePlugin({ name: "trial", validate: hook })()] },
+} as const;
+
+/** Starts a server whose certificate is in the cluster's Secret. */
+function startServer(cluster: ClusterConnection, options: Partial<ServerOptions> = {}): Promise<Server> {
+  return createServer({
+    webhooks,
+    cluster,
+    tls: selfManagedCertificate(),
+    host: "127.0.0.1",
+    port: 0,
+    log: "silent",
+    watchdog: false,
+    shutdown: { gracePeriodSeconds: 0 },
+    ...options,
+  });
+}
 
 describe("a certificate's Secret in format 1", () => {
   const openCluster = useStoredCluster();
@@ -50,16 +68,7 @@ describe("a certificate's Secret in format 1", () => {
 
   /** Starts a server, and returns the certificate that it presents. */
   async function getServedCertificate(cluster: ClusterConnection): Promise<X509Certificate | undefined> {
-    const server = await createServer({
-      webhooks: getWebhooks(),
-      cluster,
-      tls: selfManagedCertificate(),
-      host: "127.0.0.1",
-      port: 0,
-      log: "silent",
-      watchdog: false,
-      shutdown: { gracePeriodSeconds: 0 },
-    });
+    const server = await startServer(cluster);
     // OpenSSL would check the dates against the real clock.
     const socket = connect({ host: "127.0.0.1", port: Number(new URL(server.url).port), rejectUnauthorized: false });
     try {
@@ -97,36 +106,31 @@ describe("a registration in format 1", () => {
   let running: TestRegistration | undefined;
   afterEach(() => running?.registration.close());
 
-  async function start(connection: ClusterConnection, webhooks = getWebhooks()): Promise<TestRegistration> {
-    const server = await createWebhooks({ webhooks, log: "silent" });
-    await server.close();
-    const { endpoints } = server;
-    running = await startTestRegistration({
-      connection,
-      certificate,
-      endpoints,
-      deployment,
-      url: "https://127.0.0.1:18443",
+  async function start(connection: ClusterConnection): Promise<TestRegistration> {
+    const context = Promise.withResolvers<RegistrationContext>();
+    const server = await startServer(createFakeCluster(), {
+      registration: async (given) => (context.resolve(given), { async close() {} }),
     });
-    return running;
+    await server.close();
+    const { endpoints, getRecord } = await context.promise;
+    const url = "https://127.0.0.1:18443";
+    return (running = await startTestRegistration({ connection, certificate, endpoints, getRecord, deployment, url }));
   }
 
-  it("is recognized as up to date, and keeps its owners and its field manager", async () => {
+  it("gets a record, and keeps its webhooks, its owners and its field manager", async () => {
     const cluster = openCluster([...installation, ...configurations]);
     const before = await readRegistered(cluster);
     const apply = mock.method(cluster, "apply");
     await untilCurrent(await start(cluster));
-    expect(await readRegistered(cluster)).to.deep.equal(before);
+    const after = await readRegistered(cluster);
+    for (const phase of ["mutate", "validate"] as const) {
+      const { id } = readRecord(after[phase] as KubernetesObject) ?? expect.fail("there is no record");
+      const webhooks = JSON.parse(JSON.stringify(after[phase]?.webhooks).replaceAll(`/r-${id}`, ""));
+      expect(webhooks).to.deep.equal(before[phase]?.webhooks);
+      expect(after[phase]?.metadata?.ownerReferences).to.deep.equal(before[phase]?.metadata?.ownerReferences);
+    }
     const write = apply.mock.calls.find((call) => call.arguments[1].kind === "ValidatingWebhookConfiguration");
     expect([write?.arguments[2].fieldManager]).to.deep.equal(listApplyManagers(configurations[1]));
-  });
-
-  it("leads the old path of a renamed webhook to the new one", async () => {
-    const cluster = openCluster([...installation, ...configurations]);
-    const { registration } = await start(cluster, getWebhooks("renamed.example.com"));
-    expect(registration.registeredPaths().get("/validate/checks.example.com")).to.equal(
-      "/validate/renamed.example.com",
-    );
   });
 
   it("keeps the CA that another replica has just added", async () => {

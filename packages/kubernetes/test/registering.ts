@@ -6,7 +6,7 @@ import type {
   Logger,
   WebhookEndpoint,
 } from "@gatewright/core";
-import type { Registration } from "@gatewright/core/config";
+import type { Registration, RegistrationContext } from "@gatewright/core/config";
 import { type CertificateSource, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 import { withReachability } from "@gatewright/test-helpers";
 import { waitUntil } from "@gatewright/testing/control-plane";
@@ -58,6 +58,8 @@ export interface TestRegistrationOptions extends RegisterWebhooksOptions {
   connection: ClusterConnection;
   certificate: TestCertificate;
   endpoints?: readonly WebhookEndpoint[];
+  /** @default an empty record, so that the paths stay plain */
+  getRecord?: RegistrationContext["getRecord"];
   conversions?: readonly ConversionEndpoint[];
   unready?: string[];
   roleNamespaces?: string[];
@@ -76,6 +78,7 @@ export interface TestRegistrationOptions extends RegisterWebhooksOptions {
 export async function startTestRegistration(options: TestRegistrationOptions): Promise<TestRegistration> {
   const { connection, certificate, unready = [], roleNamespaces, isReachable = true, ...overrides } = options;
   const { endpoints = [endpoint("a.example.com", "validate")], conversions = [] } = options;
+  const { getRecord = (phase) => ({ phase, keyId: "", calls: [] }) } = options;
   const lines: string[] = [];
   const log = createRecordingLogger(lines);
   let { ca } = certificate;
@@ -97,6 +100,7 @@ export async function startTestRegistration(options: TestRegistrationOptions): P
       connection: async () =>
         isReachable === "ask the API server" ? connection : withReachability(connection, isReachable),
       endpoints,
+      getRecord,
       conversions,
       port: 8443,
       certificate: source,

@@ -81,7 +81,7 @@ describe("a cached custom resource that another team breaks", () => {
       cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
       leaderElection: { namespace: "default" },
       ...(role !== "manually registered" && {
-        registration: async () => ({ registeredPaths: () => new Map(), isRollingOut, async close() {} }),
+        registration: async () => ({ isRollingOut, async close() {} }),
       }),
       webhooks: Object.fromEntries(plugins.map((plugin) => [`${plugin.name}.example.com`, { plugins: [plugin] }])),
     });

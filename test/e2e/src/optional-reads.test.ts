@@ -22,7 +22,6 @@ const USAGES = "aggregated.example.com/v1/usages";
 
 /** Reports a rollout, in which a server must also pass its self-test to become ready: the strictest case. */
 const rollout: Registration = {
-  registeredPaths: () => new Map(),
   isRollingOut: async () => true,
   close: async () => {},
 };

@@ -262,7 +262,6 @@ describe("an outage", () => {
       return start({
         cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("reader") }),
         registration: async () => ({
-          registeredPaths: () => new Map(),
           isRollingOut: async () => isRollingOut,
           close: async () => {},
         }),

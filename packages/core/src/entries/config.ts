@@ -1,10 +1,12 @@
 /** Validates the options of a server and of its plugins without starting them, for example in a configuration file. */
 export { validateConversions } from "../conversion/validate-conversions.ts";
 export { createIssue, type LocatedIssue, toJsonPointer } from "../errors.ts";
+export { addRecordId, toPlainPath } from "../http/record-paths.ts";
 export { findMissingClusterIssues } from "../pipeline/open-cluster.ts";
 export { isPlugin } from "../plugin/define-plugin.ts";
 export { toJsonSchema } from "../plugin/standard-schema.ts";
 export { nameSchema, validateSchema } from "../plugin/validate-schema.ts";
+export type { RegistrationRecord } from "../rollout/record.ts";
 export type { StartedPlugins } from "../server/options.ts";
 export type { Registration, RegistrationContext } from "../server/registration.ts";
 export { serverSchemas } from "../server/validate-options.ts";

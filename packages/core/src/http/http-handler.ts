@@ -2,15 +2,21 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
 import { createThrottledErrorLog } from "../logger.ts";
+import { getRecordId, toPlainPath } from "./record-paths.ts";
 import { countRejection, type Route, RouteRunner, type RouteRunnerOptions } from "./route-runner.ts";
 
 const MAX_LOGGED_PATH_LENGTH = 256;
 
+/** The key in `ctx.state` for the ID that was removed from the path. */
+const RECORD_ID = "gatewrightRecordId";
+
 export interface HttpHandlerOptions extends RouteRunnerOptions {
   /** The routes of the webhooks and conversions by their URL paths. */
   routes: ReadonlyMap<string, Route>;
-  /** Returns a route for a path that is only known at run time, such as the path of a removed webhook. @default none */
+  /** Returns a route for a path that is only known at run time, such as the self-test's. @default none */
   findFallback?(path: string): Route | undefined;
+  /** Returns the route for a path that had the ID of a record. @default the route of the plain path */
+  getRecordedRoute?(plainPath: string, id: string): Route;
   /** Koa middleware that runs before every request. @default none */
   middleware?: readonly Middleware[] | undefined;
   /** Returns why the server is not ready; empty if it is ready. */
@@ -38,7 +44,7 @@ export interface HttpHandler {
 
 /** Creates the functions that handle HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
-  const { routes, findFallback, isDraining, sanityCheck, log, middleware = [] } = options;
+  const { routes, findFallback, getRecordedRoute, isDraining, sanityCheck, log, middleware = [] } = options;
   const runner = new RouteRunner(options);
   const reviewRouter = new Router({ sensitive: true, strict: true });
   for (const [path, route] of routes) reviewRouter.all(path, (ctx) => runner.run(ctx, route));
@@ -60,7 +66,24 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
       if (isDraining()) res.shouldKeepAlive = false;
     }
   });
+  app.use((ctx, next) => {
+    const { path } = ctx;
+    const id = routes.has(path) ? undefined : getRecordId(path);
+    if (id !== undefined) {
+      // Middleware gets the configured path, which it may compare.
+      ctx.path = toPlainPath(path);
+      ctx.state[RECORD_ID] = id;
+    }
+    return next();
+  });
   for (const handler of middleware) app.use(handler);
+  app.use((ctx, next) => {
+    const id: string | undefined = ctx.state[RECORD_ID];
+    // No record has a conversion, and its path needs no client certificate.
+    if (id === undefined || getRecordedRoute === undefined || routes.get(ctx.path)?.kind === "conversion")
+      return next();
+    return runner.run(ctx, getRecordedRoute(ctx.path, id));
+  });
   app.use(koaMiddleware);
   app.use((ctx, next) => {
     const route = findFallback?.(ctx.path);

@@ -30,6 +30,8 @@ import { createReadiness } from "./readiness.ts";
  * Don't implement this type: most of its members are internal. Call `createPipeline` instead.
  */
 export interface Pipeline {
+  /** The webhooks with their started plugins. @internal */
+  readonly webhooks: readonly LoadedWebhook[];
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. @internal */
   readonly reviewers: ReadonlyMap<string, Reviewer>;
   /** Returns `reviewers` with the additional layers of a server, such as its metrics. @internal */
@@ -192,6 +194,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   const isWatched = plugins.some(({ watchdog }) => watchdog !== undefined);
   let closing: Promise<void> | undefined;
   return {
+    webhooks,
     reviewers: composeLayers(reviewers, { log, isWatched }),
     withServerLayers: (server) => composeLayers(reviewers, { log, isWatched, server }),
     namespace: connection?.namespace,

@@ -177,7 +177,7 @@ describe("createServer({ plugins that reconcile })", () => {
 describe("a server that connects with a kubeconfig", () => {
   const start = useServers();
   const connect = () => ({ ...createFakeCluster({ namespace: "default" }), usesKubeconfig: true });
-  const registration = async () => ({ registeredPaths: () => new Map(), close: async () => {} });
+  const registration = async () => ({ close: async () => {} });
   const advice = /leaderElection\.namespace only if no other installation runs/;
 
   for (const leaderElection of [{}, { identity: "laptop" }]) {

@@ -7,7 +7,7 @@ import { connect } from "node:tls";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordedCluster } from "../../test/recorded-cluster.ts";
-import { createReview, plugin } from "../../test/reviews.ts";
+import { plugin } from "../../test/reviews.ts";
 import { getPlain, useServers, WEBHOOK } from "../../test/servers.ts";
 import { catchError, createAuthority, daysFromNow } from "../../test/test-authority.ts";
 import { type Certificate, verifyCertificate } from "../tls/certificate.ts";
@@ -16,7 +16,6 @@ import type { CertificateSource } from "../tls/certificate-source.ts";
 import { createServer } from "./create-server.ts";
 import type { Registration, RegistrationContext } from "./registration.ts";
 
-const RETIRED = "/validate/retired.example.com";
 const deny = plugin("deny", { validate: (_request, context) => context.deny("no") });
 
 /** Creates a registration that records its calls. */
@@ -30,7 +29,6 @@ function createRecordingRegistration(registration: Partial<Registration> = {}) {
       context = given;
       calls.push("opened");
       return {
-        registeredPaths: () => new Map([[RETIRED, undefined]]),
         close: async () => void calls.push("closed"),
         ...registration,
       };
@@ -85,59 +83,6 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
     expect(connectCalls).to.equal(1);
     await server.close();
     expect(cluster.calls.at(-1)).to.equal("close");
-  });
-
-  it("allows and counts requests for removed webhooks, and logs only the first one", async () => {
-    const { review, call, log, server } = await start([deny], { registration: createRecordingRegistration().open });
-    expect((await review(RETIRED, createReview())).allowed).to.equal(true);
-    expect((await review(RETIRED, createReview())).allowed).to.equal(true);
-    expect((await review(`/validate/${WEBHOOK}`, createReview())).allowed).to.equal(false);
-    const unknown = await call("/validate/other.example.com", {
-      method: "POST",
-      body: createReview(),
-      headers: { "Content-Type": "application/json" },
-    });
-    expect(unknown.status).to.equal(404);
-    expect(log.written().filter(({ path }) => path === RETIRED)).to.have.length(1);
-    const { body } = await getPlain(`http://127.0.0.1:${server.metricsPort}/metrics`);
-    expect(body).to.include(`gatewright_removed_webhook_reviews_total{path="${RETIRED}"} 2\n`);
-  });
-
-  describe("on a path that another version has registered", () => {
-    const CURRENT = `/validate/${WEBHOOK}`;
-    const post = { method: "POST", headers: { "Content-Type": "application/json" }, body: createReview() };
-    const withPaths = (...entries: [string, string | undefined][]) =>
-      createRecordingRegistration({ registeredPaths: () => new Map(entries) }).open;
-
-    it("reviews requests with the same middleware, limits and metrics as on the current path", async () => {
-      const seen: string[] = [];
-      const { review, call, server } = await start([deny], {
-        registration: withPaths(["/old", CURRENT]),
-        middleware: [(ctx, next) => (seen.push(ctx.path), next())],
-        maxRequestBytes: 100_000,
-      });
-      expect((await review("/old", createReview())).allowed).to.equal(false);
-      expect(seen).to.deep.equal(["/old"]);
-      const { body } = await getPlain(`http://127.0.0.1:${server.metricsPort}/metrics`);
-      expect(body).to.include(`duration_seconds_count{webhook="${WEBHOOK}",phase="validate",result="deny"} 1\n`);
-      expect(body).not.to.include("gatewright_removed_webhook_reviews_total{");
-      expect((await call("/old", { ...post, body: post.body.padEnd(100_001) })).status).to.equal(413);
-    });
-
-    it("requires a client certificate", async () => {
-      const clientCertificates = { ca: (await createAuthority()).cert };
-      const { call } = await start([deny], { registration: withPaths(["/old", CURRENT]), clientCertificates });
-      expect((await call("/old", post)).status).to.equal(403);
-    });
-
-    it("prefers the webhook that has this path now", async () => {
-      const webhooks = {
-        [WEBHOOK]: { plugins: [plugin("allow", { validate() {} })] },
-        "other.example.com": { paths: { validate: "/old" }, plugins: [deny] },
-      };
-      const { review } = await start(webhooks, { registration: withPaths(["/old", CURRENT]) });
-      expect((await review("/old", createReview())).allowed).to.equal(false);
-    });
   });
 
   it("does not start if the registration fails, and ends without the grace period", async () => {

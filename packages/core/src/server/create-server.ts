@@ -6,8 +6,8 @@ import { createAdmissionRoute } from "../http/admission-route.ts";
 import { createHttpHandler, type HttpHandler } from "../http/http-handler.ts";
 import { listen } from "../http/listen.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import { createRemovedWebhookHandlers } from "../layers/metrics-and-log.ts";
 import type { Logger } from "../logger.ts";
+import { createRecord } from "../rollout/record.ts";
 import { assertSupportedNode } from "../runtime/node-version.ts";
 import { SelfTest } from "../self-test/self-test.ts";
 import { addCertificateMetrics } from "../tls/certificate-health.ts";
@@ -19,6 +19,7 @@ import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { createHttpsServer } from "./https-server.ts";
 import type { ServerOptions } from "./options.ts";
 import { createReadinessCheck } from "./readiness.ts";
+import { createRecordedRoutes } from "./recorded-routes.ts";
 import type { Registration, RegistrationContext } from "./registration.ts";
 import { closeNow, createShutdown, type Shutdown } from "./shutdown.ts";
 import { type StartedWebhooks, startMetricsServer, startWebhooks } from "./start-webhooks.ts";
@@ -154,22 +155,21 @@ class ServerLifecycle {
   #createHandler(certificate: ServedCertificate): HttpHandler {
     const { log, metrics, pipeline, routes, sanityCheck, unready } = this.#webhooks;
     const selfTest = new SelfTest(pipeline.reviewers, log);
-    const getRemovedHandler = createRemovedWebhookHandlers(metrics, log);
+    const getSecret = (): string => getRecordSecret(certificate.source);
     return createHttpHandler({
       log,
       metrics,
       middleware: this.#options.middleware,
       maxRequestBytes: this.#options.maxRequestBytes,
       routes,
-      // These paths have no fixed route: the self-test's, and those that another version has registered.
       findFallback: (path) => {
         const selfTestHandler = selfTest.findHandler(path);
-        if (selfTestHandler !== undefined) return createAdmissionRoute(selfTestHandler);
-        const registeredPaths = this.#registration?.registeredPaths();
-        if (!registeredPaths?.has(path)) return undefined;
-        const currentPath = registeredPaths.get(path);
-        return currentPath === undefined ? createAdmissionRoute(getRemovedHandler(path)) : routes.get(currentPath);
+        return selfTestHandler && createAdmissionRoute(selfTestHandler);
       },
+      // With manual registration, a record is left over from an automatic one, and its paths count as plain ones.
+      ...(this.#options.registration !== undefined && {
+        getRecordedRoute: createRecordedRoutes(this.#webhooks, () => this.#registration, getSecret),
+      }),
       isDraining: this.#shutdown.isDraining,
       deadlocked: pipeline.deadlocked,
       sanityCheck,
@@ -228,6 +228,7 @@ class ServerLifecycle {
     return {
       connection: cluster.connection,
       endpoints,
+      getRecord: (phase) => createRecord(pipeline.webhooks, phase, getRecordSecret(certificate)),
       conversions,
       port,
       certificate,
@@ -249,6 +250,11 @@ class ServerLifecycle {
       }
     }
   }
+}
+
+/** The certificate's key is the only secret that the replicas of all versions share. */
+function getRecordSecret(certificate: CertificateSource): string {
+  return certificate.current().key;
 }
 
 /** Returns the host for the server's URL: the loopback address for a wildcard, and brackets around IPv6. */

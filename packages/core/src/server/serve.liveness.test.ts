@@ -139,10 +139,7 @@ describe("serve(options): the probes after a plugin's uncaught error", () => {
   });
 
   it("leave it to the self-test to stop a rollout, without failing the liveness probe", async () => {
-    await start(
-      CARELESS_SETUP,
-      "registration: async () => ({ registeredPaths: () => new Map(), isRollingOut: async () => true, async close() {} }),",
-    );
+    await start(CARELESS_SETUP, "registration: async () => ({ isRollingOut: async () => true, async close() {} }),");
     await resetConnection();
     for (let attempt = 0; attempt < 3; attempt++) {
       await until("the self-test fails", async () => (await call("/readyz")).includes("one failed the self-test"));

@@ -91,7 +91,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
     });
 
     it("isn't logged for a server with a registration", async () => {
-      const options = "registration: async () => ({ registeredPaths: () => new Map(), async close() {} }),";
+      const options = "registration: async () => ({ async close() {} }),";
       expect(await findNotices(options)).to.deep.equal([]);
     });
 

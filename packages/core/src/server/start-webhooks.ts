@@ -1,4 +1,5 @@
 import type { AddressInfo } from "node:net";
+import type { Reviewer } from "../admission/reviewer.ts";
 import { type ConversionEndpoint, getDefaultConversionPath, toConversionEndpoint } from "../conversion/endpoint.ts";
 import { createAdmissionRoute } from "../http/admission-route.ts";
 import { createConversionRoutes } from "../http/conversion-route.ts";
@@ -25,6 +26,8 @@ export interface StartedWebhooks extends StartedPlugins {
   /** The connection that the plugins, the certificate and the registration share. */
   readonly cluster: LazyConnection;
   readonly pipeline: Pipeline;
+  /** The pipeline's reviewers with the layers of a server. */
+  readonly reviewers: ReadonlyMap<string, Reviewer>;
   readonly conversions: readonly ConversionEndpoint[];
   /** The routes of admission webhooks and conversions by their URL paths. */
   readonly routes: ReadonlyMap<string, Route>;
@@ -102,6 +105,7 @@ export async function startWebhooks(
     metrics,
     cluster,
     pipeline,
+    reviewers,
     conversions: conversionEndpoints,
     routes,
     sanityCheck: options.watchdog ? createSanityCheck() : undefined,
@@ -128,7 +132,7 @@ function warnAboutSplitWebhooks(endpoints: readonly WebhookEndpoint[], log: Logg
   }
 }
 
-/** Also serves each custom path at the default one, which stays registered until the rollout that sets it is complete. */
+/** Also serves each custom path at the default one, which a registration without a record may still call. */
 function addDefaultPaths(
   routes: Map<string, Route>,
   endpoints: readonly WebhookEndpoint[],

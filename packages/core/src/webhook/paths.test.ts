@@ -25,7 +25,7 @@ describe("a webhook's paths", () => {
   });
 
   it("are served besides the default ones with automatic registration, which changes only after the rollout", async () => {
-    const registration = async () => ({ registeredPaths: () => new Map(), close: async () => {} });
+    const registration = async () => ({ close: async () => {} });
     const conversions = [{ ...widgets, path: "/convert" }];
     const { review, call } = await start(withPaths({ validate: "/pods" }), { registration, conversions });
     expect(await review(`/validate/${WEBHOOK}`, createReview())).to.include({ allowed: false });

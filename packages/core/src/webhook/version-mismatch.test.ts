@@ -69,7 +69,7 @@ describe("a request in an API version that the plugin doesn't select", () => {
   });
 
   it("is an error with automatic registration too, which lags behind during a rollout", async () => {
-    const registration = async () => ({ registeredPaths: () => new Map(), close: async () => {} });
+    const registration = async () => ({ close: async () => {} });
     expect(await send(widgetV1, {}, { registration })).to.include({ result: "HTTP 500", isLogged: true });
   });
 

@@ -22,34 +22,35 @@ export function findVersionMismatches(
   const attributes = getAttributes(request);
   const { username = "" } = request.userInfo;
   return unmatched.flatMap((plugin) => {
-    const hook = plugin[phase];
-    const rule = hook?.exemptions
+    const rule = plugin[phase]?.exemptions
       .filter(({ usernames, objectLabel }) => !usernames.includes(username) && hasObjectLabel(request, objectLabel))
       .flatMap(({ rules }) => rules)
       .find((candidate) => matchesInAnyVersion(candidate, attributes));
-    if (hook === undefined || rule === undefined) return [];
-    return { ...plugin, [phase]: toFailingHook(hook, rule, attributes) };
+    return rule === undefined ? [] : toFailingPlugin(plugin, phase, formatMismatch(rule, attributes));
   });
 }
 
-function matchesInAnyVersion(rule: Rule, attributes: RequestAttributes): boolean {
+export function matchesInAnyVersion(rule: Rule, attributes: RequestAttributes): boolean {
   const isEvent = attributes.resource === "events" && EVENT_GROUPS.includes(attributes.group);
   const groups = isEvent ? EVENT_GROUPS : [attributes.group];
   return groups.some((group) => matchesRule({ ...rule, apiVersions: ["*"] }, { ...attributes, group }));
 }
 
-function toFailingHook({ hooks: _joined, ...hook }: LoadedHook, rule: Rule, request: RequestAttributes): LoadedHook {
+function formatMismatch(rule: Rule, request: RequestAttributes): string {
   const toApiVersion = (group = "", version = "") => (group === "" ? version : `${group}/${version}`);
   const expected = toApiVersion(rule.apiGroups[0], rule.apiVersions[0]);
-  const message =
+  return (
     `the API server sent ${request.resource} as ${toApiVersion(request.group, request.version)}, but the plugin ` +
     `selects ${expected}: finish the rollout and run gatewright register, or, in a hand-written registration, ` +
-    "list only that version, with matchPolicy: Equivalent";
-  return {
-    ...hook,
-    alwaysApply: false,
-    handle() {
-      throw new GatewrightError("GW_VERSION_MISMATCH", message);
-    },
+    "list only that version, with matchPolicy: Equivalent"
+  );
+}
+
+/** Returns a stand-in for a plugin, whose hook in this phase always fails with `GW_VERSION_MISMATCH`. */
+export function toFailingPlugin(plugin: LoadedPlugin, phase: Phase, message: string): LoadedPlugin {
+  const { hooks: _joined, ...hook } = plugin[phase] as LoadedHook;
+  const handle = (): never => {
+    throw new GatewrightError("GW_VERSION_MISMATCH", message);
   };
+  return { ...plugin, [phase]: { ...hook, alwaysApply: false, handle } };
 }

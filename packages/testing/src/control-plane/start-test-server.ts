@@ -58,7 +58,7 @@ export async function startTestServer(
     // This tells the server that the registration below matches its plugins.
     async registration({ unready }) {
       listUnready = unready;
-      return { registeredPaths: () => new Map(), close: async () => {} };
+      return { close: async () => {} };
     },
   });
 

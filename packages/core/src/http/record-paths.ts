@@ -1,0 +1,17 @@
+/** The paths of an automatic registration end with the ID of its record: `/validate/a.example.com/r-0123456789ab`. */
+
+const SUFFIX = /\/r-([\da-f]{12})$/;
+
+/** @param id - twelve hexadecimal digits @internal */
+export function addRecordId(path: string, id: string): string {
+  return `${path === "/" ? "" : path}/r-${id}`;
+}
+
+export function getRecordId(path: string): string | undefined {
+  return SUFFIX.exec(path)?.[1];
+}
+
+/** Returns a path as it's configured, without the ID of a record. @internal */
+export function toPlainPath(path: string): string {
+  return path.replace(SUFFIX, "") || "/";
+}

@@ -1,0 +1,75 @@
+import { expect } from "chai";
+import fc from "fast-check";
+import { describe, it } from "mocha";
+import { anyRollout, listEnforced, type Rollout, type Run, rollOut } from "../../test/rollout-model.ts";
+
+const RUNS = { seed: 155, numRuns: Number(process.env["ROLLOUTS"] ?? 300) };
+
+const toName = ({ plugin }: Run) => plugin;
+const toLabel = ({ plugin, options }: Run) => `${plugin} ${options}`;
+const count = (labels: readonly string[], label: string) => labels.filter((other) => other === label).length;
+const keepShared = (a: readonly string[], b: readonly string[]) => a.filter((label) => b.includes(label));
+
+/** Returns whether a release changes any plugin's API version, or its options together with its selectors. */
+function mayFail({ from, to }: Rollout): boolean {
+  const [before = [], after = []] = [from, to].map((webhooks) =>
+    webhooks.flatMap(({ selector, listings }) =>
+      listings.map((listing) => ({ ...listing, selector, plugin: `${listing.plugin} ${listing.isEnforced}` })),
+    ),
+  );
+  const added = after.filter((b) => !before.some((a) => a.plugin === b.plugin && a.options === b.options));
+  return before.some(({ plugin }) => {
+    const [old = [], next = []] = [before, after].map((listings) => listings.filter((it) => it.plugin === plugin));
+    const differs = (field: "options" | "selector") =>
+      String(old.map((it) => it[field]).sort()) !== String(next.map((it) => it[field]).sort());
+    const hasMoved = old.some((a) => next.some((b) => a.options === b.options && a.selector !== b.selector));
+    // Any new listing may be the replacement for one that is gone.
+    const successors = next.length < old.length ? [...next, ...added] : next;
+    const hasOtherVersion = old.some((a) => successors.some((b) => a.version !== b.version));
+    return hasOtherVersion || (differs("options") && (differs("selector") || hasMoved));
+  });
+}
+
+describe("a rollout in which old and new replicas get the calls of the old webhooks", function () {
+  this.timeout(600_000);
+
+  it("skips no plugin, repeats no side effect, mutates with no other options, and fails only if it must", async () => {
+    const property = fc.asyncProperty(anyRollout, async (rollout) => {
+      // A swap of selectors can change the version of a plugin for a namespace.
+      const isSimple = rollout.edits.length === 1 && !/version|swap two selectors/.test(String(rollout.edits));
+      const isSeamless = isSimple || !mayFail(rollout);
+      for (const [request, results] of await rollOut(rollout)) {
+        const [before, after] = [listEnforced(rollout.from, request), listEnforced(rollout.to, request)];
+        const [oldLabels, newLabels] = [before.map(toLabel), after.map(toLabel)];
+        for (const { runs, hasFailed } of results) {
+          const labels = runs.map(toLabel);
+          const context = `${JSON.stringify(request)} ran [${labels}]`;
+          if (isSeamless) expect(hasFailed, context).to.equal(false);
+          if (!hasFailed) {
+            expect(runs.map(toName), context).to.include.members(keepShared(before.map(toName), after.map(toName)));
+            expect(labels, context).to.include.members(keepShared(oldLabels, newLabels));
+          }
+          for (const label of labels.filter((text) => /^(mutator|guard) /.test(text))) {
+            const limit = Math.max(count(oldLabels, label), count(newLabels, label));
+            expect(count(labels, label), `${context}: ${label}`).to.be.at.most(limit);
+          }
+        }
+      }
+    });
+    await fc.assert(property, RUNS);
+  });
+
+  it("skips no plugin if the certificate's key has changed, so that options can't be compared", async () => {
+    const property = fc.asyncProperty(anyRollout, async (rollout) => {
+      for (const [request, results] of await rollOut(rollout, "another secret")) {
+        const [before = [], after = []] = [rollout.from, rollout.to].map((webhooks) =>
+          listEnforced(webhooks, request).map(toName),
+        );
+        for (const { runs } of results.filter(({ hasFailed }) => !hasFailed)) {
+          expect(runs.map(toName), JSON.stringify(request)).to.include.members(keepShared(before, after));
+        }
+      }
+    });
+    await fc.assert(property, { ...RUNS, numRuns: RUNS.numRuns / 3 });
+  });
+});

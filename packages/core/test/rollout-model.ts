@@ -1,0 +1,243 @@
+// A model of rollouts: random pairs of configurations, an API server that calls the old webhooks, and real reviewers.
+import fc from "fast-check";
+import { ALLOWED } from "../src/admission/outcome.ts";
+import type { ReviewHandler } from "../src/admission/reviewer.ts";
+import { createPipeline } from "../src/pipeline/pipeline.ts";
+import { definePlugin, type Plugin } from "../src/plugin/define-plugin.ts";
+import { createRecord } from "../src/rollout/record.ts";
+import { createCallHandlers } from "../src/rollout/review-call.ts";
+import type { WebhookEndpoint } from "../src/webhook/endpoint.ts";
+import { podRequest } from "./reviews.ts";
+
+/** A request for a widget, in a namespace with the label `team`. Only a match condition can see `isUrgent`. */
+export interface Request {
+  readonly team: string | undefined;
+  readonly isUrgent: boolean;
+  readonly version: string;
+}
+
+export const requests: Request[] = ["a", "b", undefined].flatMap((team) =>
+  [true, false].flatMap((isUrgent) => ["v1", "v2"].map((version) => ({ team, isUrgent, version }))),
+);
+
+const byTeam = (operator: string, ...values: string[]) => ({
+  namespaceSelector: { matchExpressions: [{ key: "team", operator, values }] },
+});
+const when = (expression: string) => ({ matchConditions: [{ name: "condition", expression }] });
+
+const SELECTORS = {
+  all: [{}, () => true],
+  a: [byTeam("In", "a"), ({ team }) => team === "a"],
+  b: [byTeam("In", "b"), ({ team }) => team === "b"],
+  "a or b": [byTeam("In", "a", "b"), ({ team }) => team !== undefined],
+  "not a": [byTeam("NotIn", "a"), ({ team }) => team !== "a"],
+  urgent: [when("object.urgent"), ({ isUrgent }) => isUrgent],
+  "not urgent": [when("!object.urgent"), ({ isUrgent }) => !isUrgent],
+} satisfies Record<string, [object, (request: Request) => boolean]>;
+
+const HOOKS = {
+  mutator: { phase: "mutate", sideEffects: "None" },
+  guard: { phase: "validate", sideEffects: "NoneOnDryRun" },
+  validator: { phase: "validate", sideEffects: "None" },
+  "other-validator": { phase: "validate", sideEffects: "None" },
+} as const;
+
+export interface Listing {
+  plugin: keyof typeof HOOKS;
+  options: number;
+  version: string;
+  isEnforced: boolean;
+}
+
+export interface Webhook {
+  name: string;
+  selector: keyof typeof SELECTORS;
+  listings: Listing[];
+}
+
+/** One execution of an enforced plugin. */
+export type Run = Pick<Listing, "plugin" | "options">;
+
+const anySelector = fc.constantFrom(...(Object.keys(SELECTORS) as Webhook["selector"][]));
+const anyVersion = fc.constantFrom("v1", "v1", "v1", "v2", "*");
+const anyListing = fc.record({
+  plugin: fc.constantFrom(...(Object.keys(HOOKS) as Listing["plugin"][])),
+  options: fc.nat(2),
+  version: anyVersion,
+  isEnforced: fc.constantFrom(true, true, true, true, false),
+});
+
+interface Edit {
+  readonly kind: keyof typeof EDITS;
+  /** Positions of two webhooks and of a listing, modulo their number. */
+  readonly at: readonly [number, number, number];
+  readonly selector: Webhook["selector"];
+  readonly listing: Listing;
+}
+
+type Targets = { all: Webhook[]; one: Webhook; other: Webhook; listing: Listing; name: string; options: number };
+
+const without = <T>(items: T[], item: T): T[] => items.splice(items.indexOf(item), 1);
+
+const EDITS = {
+  "change the options": ({ listing, options }) => (listing.options = options),
+  "change the selector": ({ one }, { selector }) => (one.selector = selector),
+  "change the version": ({ listing }, edit) => (listing.version = edit.listing.version),
+  "change the enforcement": ({ listing }) => (listing.isEnforced = !listing.isEnforced),
+  "add a listing": ({ one, options }, { listing }) => one.listings.push({ ...listing, options }),
+  "copy a listing": ({ other, listing }) => other.listings.push({ ...listing }),
+  "remove a listing": ({ one, listing }) => without(one.listings, listing),
+  "move a listing": ({ one, other, listing }) => other.listings.push(...without(one.listings, listing)),
+  "move a listing to a new webhook": ({ all, one, listing, name }, { selector }) =>
+    all.push({ name, selector, listings: without(one.listings, listing) }),
+  "reorder the listings": ({ one }) => one.listings.reverse(),
+  "remove a webhook": ({ all, one }) => without(all, one),
+  "rename a webhook": ({ one, name }) => (one.name = name),
+  "swap two names": ({ one, other }) => ([one.name, other.name] = [other.name, one.name]),
+  "swap two selectors": ({ one, other }) => ([one.selector, other.selector] = [other.selector, one.selector]),
+} satisfies Record<string, (targets: Targets, edit: Pick<Edit, "selector" | "listing">) => unknown>;
+
+export interface Rollout {
+  readonly from: readonly Webhook[];
+  readonly to: readonly Webhook[];
+  readonly edits: readonly string[];
+}
+
+export const anyRollout: fc.Arbitrary<Rollout> = fc
+  .record({
+    webhooks: fc.array(
+      fc.record({ selector: anySelector, listings: fc.array(anyListing, { minLength: 1, maxLength: 3 }) }),
+      {
+        minLength: 1,
+        maxLength: 3,
+      },
+    ),
+    edits: fc.array(
+      fc.record({
+        kind: fc.constantFrom(...(Object.keys(EDITS) as Edit["kind"][])),
+        at: fc.tuple(fc.nat(2), fc.nat(2), fc.nat(2)),
+        selector: anySelector,
+        listing: anyListing,
+      }),
+      { minLength: 1, maxLength: 3 },
+    ),
+    isRollback: fc.boolean(),
+  })
+  .map(({ webhooks, edits, isRollback }) => {
+    const first = toValid(webhooks.map((webhook, index) => ({ ...webhook, name: `old-${index}` })));
+    const second = edits.reduce(applyEdit, first);
+    const [from, to] = isRollback ? [second, first] : [first, second];
+    return { from, to, edits: edits.map(({ kind }) => kind) };
+  })
+  .filter(({ from, to }) => from.length > 0 && to.length > 0);
+
+function applyEdit(before: Webhook[], edit: Edit, index: number): Webhook[] {
+  const all = structuredClone(before);
+  const pick = <T>(items: T[], position: number) => items[position % items.length] as T;
+  const [one, other] = [pick(all, edit.at[0]), pick(all, edit.at[1])];
+  if (one === undefined) return all;
+  const targets = {
+    all,
+    one,
+    other,
+    listing: pick(one.listings, edit.at[2]),
+    name: `new-${index}`,
+    options: 10 + index,
+  };
+  (EDITS[edit.kind] as (targets: Targets, edit: Edit) => unknown)(targets, edit);
+  return toValid(all);
+}
+
+/** A webhook needs a plugin, and can't list one twice. */
+function toValid(webhooks: Webhook[]): Webhook[] {
+  const isFirst = (listing: Listing, index: number, all: Listing[]) =>
+    all.findIndex(({ plugin }) => plugin === listing.plugin) === index;
+  return webhooks
+    .map((webhook) => ({ ...webhook, listings: webhook.listings.filter(isFirst) }))
+    .filter(({ listings }) => listings.length > 0);
+}
+
+/** Returns what a configuration enforces for a request, according to its text. */
+export function listEnforced(webhooks: readonly Webhook[], request: Request): Run[] {
+  return webhooks
+    .filter(({ selector }) => SELECTORS[selector][1](request))
+    .flatMap(({ listings }) => listings.filter(({ isEnforced }) => isEnforced));
+}
+
+/** The runs of the current review. */
+let runs: Run[] = [];
+
+const CONFIG = {
+  type: "object",
+  additionalProperties: false,
+  properties: { options: { type: "integer" }, isEnforced: { type: "boolean" } },
+};
+
+const factories = new Map<string, (config: object) => Plugin>();
+
+function createPlugin({ plugin: name, options, version, isEnforced }: Listing): Plugin {
+  const { phase, sideEffects } = HOOKS[name];
+  const handle = (_: unknown, { config }: { config: Listing }) => {
+    if (config.isEnforced) runs.push({ plugin: name, options: config.options });
+  };
+  const hook = { on: { [`example.com/${version}/widgets`]: ["CREATE"] }, sideEffects, handle };
+  const key = `${name} ${version}`;
+  if (!factories.has(key)) factories.set(key, definePlugin({ name, config: CONFIG, [phase]: hook } as never));
+  return factories.get(key)?.({ options, isEnforced }) as Plugin;
+}
+
+function start(webhooks: readonly Webhook[]) {
+  const entries = webhooks.map(({ name, selector, listings }) => {
+    const plugins = listings.map((listing) => ({
+      plugin: createPlugin(listing),
+      enforcement: listing.isEnforced ? "enforce" : "warn",
+    }));
+    return [`${name}.example.com`, { ...SELECTORS[selector][0], plugins }];
+  });
+  return createPipeline({ webhooks: Object.fromEntries(entries), failOnVersionMismatch: true });
+}
+
+/** What happened to a request. If it has failed, nothing is stored. */
+export interface Result {
+  readonly runs: readonly Run[];
+  readonly hasFailed: boolean;
+}
+
+/** Returns the results of each request, for every way to distribute its calls between an old and a new replica. */
+export async function rollOut({ from, to }: Rollout, newSecret = "secret"): Promise<Map<Request, Result[]>> {
+  const [old, next] = [await start(from), await start(to)];
+  const version = { ...next, secret: newSecret, getRemovedHandler: () => async () => ALLOWED };
+  const handlers = new Map(
+    (["mutate", "validate"] as const).flatMap((phase) => [
+      ...createCallHandlers(createRecord(old.webhooks, phase, "secret"), version),
+    ]),
+  );
+  const resultsByRequest = new Map<Request, Result[]>();
+  for (const request of requests) {
+    let results: Result[] = [{ runs: [], hasFailed: false }];
+    for (const [path, { endpoint, review }] of old.reviewers) {
+      const { selector } = from.find(({ name }) => endpoint.name.endsWith(`${name}.example.com`)) as Webhook;
+      if (!SELECTORS[selector][1](request)) continue;
+      const answers = [await call(review, endpoint, request), await call(handlers.get(path), endpoint, request)];
+      results = results.flatMap((sofar) =>
+        answers.map((answer) => ({
+          runs: [...sofar.runs, ...answer.runs],
+          hasFailed: sofar.hasFailed || answer.hasFailed,
+        })),
+      );
+    }
+    resultsByRequest.set(request, results);
+  }
+  await Promise.all([old.close(), next.close()]);
+  return resultsByRequest;
+}
+
+async function call(review: ReviewHandler | undefined, { rules }: WebhookEndpoint, request: Request): Promise<Result> {
+  const versions = rules.flatMap(({ apiVersions }) => apiVersions);
+  // The API server converts a request only if no rule selects its own version.
+  const version = versions.includes("*") || versions.includes(request.version) ? request.version : (versions[0] ?? "");
+  const resource = { group: "example.com", version, resource: "widgets" };
+  runs = [];
+  const outcome = await review?.(podRequest({ resource, requestResource: { ...resource, version: request.version } }));
+  return { runs, hasFailed: outcome?.kind !== "allow" };
+}
