@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { connectCluster } from "../src/client/connect-cluster.ts";
@@ -43,6 +45,8 @@ export interface RealInstallation {
   install(): Promise<void>;
   /** Registers webhooks that no server handles. By default, they match all requests. */
   start(endpoints?: readonly WebhookEndpoint[], certificate?: TestCertificate): Promise<TestRegistration>;
+  /** Creates the server's Service, and starts a replica whose webhooks match all requests and call that Service. */
+  startBehindService(): Promise<TestRegistration>;
   /** Checks by a dry run whether the webhooks allow writes of other objects. */
   allowsWrites(): Promise<boolean>;
   stop(): Promise<void>;
@@ -53,6 +57,8 @@ export async function startRealInstallation(): Promise<RealInstallation> {
   const certificate: TestCertificate = await issueCertificate("127.0.0.1");
   const connection = await connectCluster({ kubeconfig: plane.kubeconfigFor(ACCOUNT) });
   const deploymentsPath = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`;
+  const listener = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+  await once(listener, "listening");
   return {
     plane,
     ca: certificate.ca,
@@ -76,12 +82,29 @@ export async function startRealInstallation(): Promise<RealInstallation> {
         url: UNREACHABLE_URL,
         deployment: { name: "gatewright", namespace: NAMESPACE },
       }),
+    async startBehindService() {
+      // An alias for a listener of our own, because the API server would dial a cluster IP.
+      const { port } = listener.address() as AddressInfo;
+      const metadata = { name: "gatewright", namespace: NAMESPACE };
+      const spec = { type: "ExternalName", externalName: "127.0.0.1", ports: [{ port }] };
+      await plane.request(`/api/v1/namespaces/${NAMESPACE}/services`, { body: { metadata, spec } });
+      const { items } = (await plane.request(`/api/v1/namespaces/${NAMESPACE}/pods`)).body;
+      return startTestRegistration({
+        connection,
+        certificate: await issueCertificate(`gatewright.${NAMESPACE}.svc`),
+        endpoints: catchAllEndpoints,
+        service: { ...metadata, port },
+        deployment: metadata,
+        pod: items[0].metadata.name,
+      });
+    },
     async allowsWrites() {
       const body = { metadata: { name: "probe" } };
       const path = "/api/v1/namespaces/default/configmaps?dryRun=All";
       return (await plane.request(path, { body })).status === 201;
     },
     async stop() {
+      listener.close();
       await connection.close();
       await plane.stop();
     },

@@ -244,6 +244,33 @@ function excludeExemptUsers(exempt: WebhookEndpoint["exempt"] = []): MatchCondit
   return [{ name: "gatewright-not-exempt-users", expression }];
 }
 
+/** The API groups of the resources that a server consists of. */
+const SERVER_RESOURCE_GROUPS = {
+  services: "",
+  endpointslices: "discovery.k8s.io",
+  deployments: "apps",
+  replicasets: "apps",
+  pods: "",
+};
+
+/** Returns whether an outage of the server can block an operation on one of the resources, in its own namespace. */
+export function blocksInOwnNamespace(
+  endpoints: readonly WebhookEndpoint[],
+  operation: "CREATE" | "DELETE",
+  resources: readonly (keyof typeof SERVER_RESOURCE_GROUPS)[],
+): boolean {
+  const rules = endpoints
+    .filter(({ failurePolicy }) => failurePolicy === "Fail")
+    .filter(({ disableDefaultExclusions = [] }) => disableDefaultExclusions.includes("own-namespace"))
+    .flatMap((endpoint) => endpoint.rules)
+    .filter(({ operations }) => operations.includes(operation) || operations.includes("*"));
+  return resources.some((resource) =>
+    rules.some((rule) =>
+      matchesResource(rule, { group: SERVER_RESOURCE_GROUPS[resource], resource, scope: "Namespaced" }),
+    ),
+  );
+}
+
 /** Returns the active default exclusions, such as `nodes`, whose resources the rules name explicitly. */
 export function findNamedExclusions(
   rules: readonly Rule[],

@@ -70,7 +70,12 @@ export function createRolloutCheck(
   };
 }
 
-function getRolloutStatus(object: KubernetesObject | undefined, label: string): Rollout {
+/**
+ * Returns the state of a Deployment's rollout, without waiting for `settleSeconds`.
+ *
+ * @param label - the Deployment's name in messages
+ */
+export function getRolloutStatus(object: KubernetesObject | undefined, label: string): Rollout {
   // The rules are those of kubectl/pkg/polymorphichelpers.
   const leaving = (reason: string): Rollout => ({ state: "leaving", reason });
   const waiting = (reason: string): Rollout => ({ state: "waiting", reason });

@@ -145,9 +145,41 @@ describe("startRegistration(options, context), on a real API server, while no we
     await kubectl("delete", "validatingwebhookconfiguration", "gatewright");
   });
 
+  describe("if the Service is deleted", () => {
+    const startBehindService = async () => {
+      server = await cluster.startBehindService();
+      await untilCurrent(server);
+      await waitUntil(async () => !(await cluster.allowsWrites()), { what: "the webhooks to block" });
+    };
+
+    it("fails closed, lets a Service be created, and unregisters with the Deployment, as in Helm's order", async () => {
+      await cluster.install();
+      await startBehindService();
+      await kubectl("delete", "service", "gatewright", "-n", NAMESPACE);
+      await server.untilLogged("does not exist: create it");
+      // This also allocates an IPAddress, which is cluster-scoped.
+      await kubectl("create", "service", "clusterip", "other", "--tcp=443", "-n", NAMESPACE);
+      expect(await cluster.allowsWrites()).to.equal(false);
+      // The watch of the Deployment outlasts the Role.
+      await revokeRole();
+      await kubectl("delete", "deployment", "gatewright", "-n", NAMESPACE, "--cascade=foreground");
+      await untilGone();
+    });
+
+    it("unregisters at once if the Role doesn't let the server watch its Deployment", async () => {
+      await cluster.install();
+      const patch = [{ op: "replace", path: "/rules/1/verbs", value: ["get"] }];
+      await kubectl("patch", "role", "gatewright", "-n", NAMESPACE, "--type=json", "-p", JSON.stringify(patch));
+      await startBehindService();
+      expect(server.registration.unready?.()).to.deep.equal([]);
+      await server.untilLogged(`cannot watch the resource; retrying {"resource":"${DEPLOYMENTS}"`);
+      await kubectl("delete", "service", "gatewright", "-n", NAMESPACE);
+      await untilGone();
+    });
+  });
+
   it("unregisters the webhooks on uninstall", async () => {
     await startBlockingServer();
-    // Helm uses this order.
     for (const kind of ["clusterrolebinding", "clusterrole"])
       await kubectl("delete", kind, "gatewright", "--ignore-not-found");
     await kubectl("delete", "deployment", "gatewright", "-n", NAMESPACE);

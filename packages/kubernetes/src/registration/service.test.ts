@@ -11,6 +11,7 @@ import {
   useServers,
 } from "../../test/installation.ts";
 import { issueCertificate, readRegistered, untilRegistered } from "../../test/registering.ts";
+import { CONFIGURATIONS } from "../configurations/webhook-configurations.ts";
 
 const ERROR = "error: cannot register the webhooks";
 const scope = { namespace: NAMESPACE };
@@ -60,27 +61,13 @@ describe("startRegistration(options, context): the Service", () => {
     await untilRegistered(connection, "the webhooks", isRegistered);
   });
 
-  for (const resource of ["v1/services", "v1/serviceaccounts"]) {
-    it(`unregisters the webhooks while the server's object in ${resource} is deleted`, async () => {
-      const connection = createInstalledCluster();
-      const server = await servers.start(connection);
-      await untilCurrent(server);
-      const object = { ...(await connection.get(resource, "gatewright", scope)) };
-      await connection.delete(resource, "gatewright", scope);
-      await server.untilLogged(ERROR);
-      await untilRegistered(connection, "no webhooks", (live) => !isRegistered(live));
-      const again = { ...object, metadata: { name: "gatewright", ...scope } };
-      await connection.create(resource, again as ReturnType<typeof service>, AS_TEST);
-      await untilRegistered(connection, "the webhooks", isRegistered);
-    });
-  }
-
   it("waits for settleSeconds before it registers the webhooks for a recreated Service", async () => {
     const connection = createInstalledCluster();
     const server = await servers.start(connection, { settleSeconds: 0.5 });
     await untilCurrent(server);
     await connection.delete("v1/services", "gatewright", scope);
-    await untilRegistered(connection, "no webhooks", (live) => !isRegistered(live));
+    await server.untilLogged(ERROR);
+    await connection.delete(CONFIGURATIONS.validate, "gatewright");
     const createdAt = performance.now();
     await connection.create("v1/services", service(), AS_TEST);
     await untilRegistered(connection, "the webhooks", isRegistered);

@@ -1,50 +1,78 @@
+import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
 import type { RegistrationContext } from "@gatewright/core/config";
+import { blocksInOwnNamespace } from "../configurations/exclusions.ts";
 import { CONVERSIONS_REMAIN_WARNING } from "./conversion-webhooks.ts";
-import { createRolloutCheck, getDeployment } from "./deployment.ts";
+import { DEPLOYMENTS, getDeployment, getRolloutStatus } from "./deployment.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { SERVICES } from "./service.ts";
 import { removeConfigurations } from "./write-configurations.ts";
 
-interface UnregistrarOptions extends Pick<RegistrationContext, "log" | "conversions"> {
+/** Time between two reads of a Deployment that may be about to be replaced. */
+const REPLACEMENT_POLL_MS = 250;
+
+interface UnregistrarOptions extends Pick<RegistrationContext, "log" | "endpoints" | "conversions"> {
   readonly connection: ClusterConnection;
   readonly settings: RegistrationSettings;
 }
 
-/** Deletes the webhook configurations when the server is uninstalled. Every replica does this, not only the leader. */
+/**
+ * Deletes the webhook configurations when the server is uninstalled, but not when its Service or Deployment is only
+ * replaced. Every replica does this, because an uninstall can take away the Lease and its permissions at any moment.
+ */
 export class Unregistrar {
   readonly #task: UnregistrarOptions;
-  /** The Service and the ServiceAccount, whose deletion unregisters the webhooks. */
   readonly #caches: Cache[] = [];
-  /** The objects that the webhooks need, and whose deletion this server has seen. */
-  readonly #deletedDependencies = new Set<string>();
   readonly #listeners: (() => void)[] = [];
+  /** The Service's name, once it's known to be gone. */
+  #missingService: string | undefined;
+  #isAccountDeleted = false;
+  /** Undefined without the permission to watch it, too. The Service's deletion alone then counts as an uninstall. */
+  #deployment: KubernetesObject | undefined;
+  /** Resolves when all deletions of the configurations that watch events have started are over. */
+  #unregistering: Promise<unknown> = Promise.resolve();
 
   constructor(task: UnregistrarOptions) {
     this.#task = task;
   }
 
-  /** Starts to watch the objects that the webhooks need, and calls `onChange` after each change to one of them. */
+  /** Starts the watches, and calls `onChange` after each change to the Service or the ServiceAccount. */
   start(onChange: () => void): void {
-    const { settings } = this.#task;
-    const { service } = settings.clientConfig;
-    if (service !== undefined) this.#watchDependency("Service", SERVICES, service, onChange);
-    if (!settings.isDeploymentOptional) {
-      const account = { name: settings.deployment, namespace: settings.namespace };
-      this.#watchDependency("ServiceAccount", "v1/serviceaccounts", account, onChange);
+    const { clientConfig, deployment, namespace, isDeploymentOptional } = this.#task.settings;
+    const ownName = { name: deployment, namespace };
+    if (!isDeploymentOptional) {
+      this.#watch("v1/serviceaccounts", ownName, (account) => {
+        this.#isAccountDeleted = isGone(account);
+        if (this.#isAccountDeleted) this.#unregisterIfUninstalled();
+        onChange();
+      });
     }
+    if (clientConfig.service === undefined) return;
+    this.#watchService(clientConfig.service, onChange);
+    this.#watch(DEPLOYMENTS, ownName, (liveDeployment) => {
+      this.#deployment = liveDeployment;
+      if (this.#isDeploymentLeaving()) this.#unregisterIfUninstalled();
+    });
   }
 
   /** Stops the watches. */
   async close(): Promise<void> {
     await Promise.all(this.#caches.map((cache) => cache.close()));
+    await this.#unregistering;
   }
 
-  /** Returns which deletion has unregistered the webhooks, for as long as they must not be registered again. */
+  /** Returns which deletion counts as an uninstall, for as long as the webhooks must not be registered again. */
   getDeletion(): string | undefined {
-    const [deleted] = this.#deletedDependencies;
-    return deleted && `${deleted} was deleted`;
+    const { endpoints, settings } = this.#task;
+    // Don't wait for the Deployment: this server's token is about to stop working, even if the account is recreated.
+    if (this.#isAccountDeleted) return `ServiceAccount ${settings.installation} was deleted`;
+    if (this.#missingService === undefined) return undefined;
+    // Without the Service, every call fails. That must leave a way to restore the Service, and one to uninstall.
+    const isDeadlock =
+      blocksInOwnNamespace(endpoints, "CREATE", ["services", "endpointslices"]) ||
+      blocksInOwnNamespace(endpoints, "DELETE", ["deployments"]);
+    return isDeadlock || this.#isDeploymentLeaving() ? `Service ${this.#missingService} was deleted` : undefined;
   }
 
   /** Calls `listener` before each attempt to delete the configurations. */
@@ -64,7 +92,7 @@ export class Unregistrar {
   }
 
   /**
-   * Unregisters the webhooks if they must not outlive this server, for example on uninstall.
+   * Unregisters the webhooks at shutdown if they must not outlive this server, for example on uninstall.
    *
    * @param isStillWatching - returns whether the configurations' caches were current at shutdown, and still are
    */
@@ -89,7 +117,8 @@ export class Unregistrar {
       }
       return;
     }
-    const rollout = createRolloutCheck(settings)(deployment);
+    // After a foreground deletion, the Deployment still exists, and can't be replaced until this replica has exited.
+    const rollout = getRolloutStatus(deployment ?? (await this.#waitForNewDeployment()), settings.installation);
     if (rollout.state === "leaving") return this.unregister(rollout.reason);
     const { namespace } = settings;
     const ownNamespace = await connection.get("v1/namespaces", namespace).catch(ignoreMissingRole);
@@ -98,38 +127,74 @@ export class Unregistrar {
     }
   }
 
-  #watchDependency(
-    kind: string,
-    resource: string,
-    { name, namespace }: { name: string; namespace: string },
-    onChange: () => void,
-  ): void {
-    const { connection, log } = this.#task;
-    const label = `${kind} ${namespace}/${name}`;
-    const cache = startCache({ connection, resource, selection: { name, namespace }, log });
-    this.#caches.push(cache);
-    cache.subscribe((_, after) => {
-      this.#onDependencyChanged(label, after).catch((err: unknown) => {
+  /**
+   * Returns the Deployment that replaces a deleted one, as after `kubectl replace --force`. Waits for `settleSeconds`,
+   * during which a terminating replica keeps serving anyway, and stops at any other sign of an uninstall.
+   */
+  async #waitForNewDeployment(): Promise<KubernetesObject | undefined> {
+    const { connection, settings, endpoints } = this.#task;
+    // The new replicas must be able to start after this one has exited.
+    if (blocksInOwnNamespace(endpoints, "CREATE", ["deployments", "replicasets", "pods"])) return undefined;
+    const deadline = performance.now() + settings.settleMs;
+    try {
+      while (performance.now() < deadline && this.getDeletion() === undefined) {
+        await delay(REPLACEMENT_POLL_MS);
+        const deployment = await getDeployment(connection, settings);
+        if (deployment !== undefined) return deployment;
+      }
+    } catch {
+      // The Deployment was deleted, and now the server is losing its access too.
+    }
+    return undefined;
+  }
+
+  #isDeploymentLeaving(): boolean {
+    return getRolloutStatus(this.#deployment, this.#task.settings.installation).state === "leaving";
+  }
+
+  #watchService({ name, namespace }: { name: string; namespace: string }, onChange: () => void): void {
+    const label = `${namespace}/${name}`;
+    const cache = this.#watch(SERVICES, { name, namespace }, (service) => {
+      this.#missingService = isGone(service) ? label : undefined;
+      if (isGone(service)) this.#unregisterIfUninstalled();
+      if (service === undefined && this.getDeletion() === undefined) {
         const message =
-          "cannot unregister the webhooks after an object was deleted. If requests fail, run gatewright unregister";
-        log.warn({ err, object: label }, message);
-      });
+          "the Service was deleted, so calls to the webhooks fail: apply the manifests again, or run gatewright unregister";
+        this.#task.log.warn({ service: label }, message);
+      }
       onChange();
+    });
+    // No event reports a deletion from before this replica started.
+    void cache.synced.then(() => {
+      if (cache.size() === 0) this.#missingService = label;
     });
   }
 
-  /**
-   * Unregisters the webhooks when an object that they need is deleted. Each replica does this at once, because an
-   * uninstall can take away the Lease and the server's permissions at any moment.
-   *
-   * @param label - kind and name of the object
-   */
-  async #onDependencyChanged(label: string, object: KubernetesObject | undefined): Promise<void> {
-    if (object !== undefined && object.metadata?.deletionTimestamp === undefined) {
-      this.#deletedDependencies.delete(label);
-      return;
-    }
-    this.#deletedDependencies.add(label);
-    await this.unregister(`${label} was deleted`);
+  #watch(
+    resource: string,
+    selection: { name: string; namespace: string },
+    listener: (object: KubernetesObject | undefined) => void,
+  ): Cache {
+    const { connection, log } = this.#task;
+    const cache = startCache({ connection, resource, selection, log });
+    cache.subscribe((_, after) => listener(after));
+    this.#caches.push(cache);
+    return cache;
   }
+
+  /** Acts at once, because the remaining steps of an uninstall fail for as long as the webhooks are registered. */
+  #unregisterIfUninstalled(): void {
+    const reason = this.getDeletion();
+    if (reason === undefined) return;
+    const attempt = this.unregister(reason).catch((err: unknown) => {
+      const message =
+        "cannot unregister the webhooks after an object was deleted. If requests fail, run gatewright unregister";
+      this.#task.log.warn({ err, reason }, message);
+    });
+    this.#unregistering = Promise.all([this.#unregistering, attempt]);
+  }
+}
+
+function isGone(object: KubernetesObject | undefined): boolean {
+  return object === undefined || object.metadata?.deletionTimestamp !== undefined;
 }
