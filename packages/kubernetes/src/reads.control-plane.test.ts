@@ -145,6 +145,18 @@ describe("a plugin's reads option, with a real API server", () => {
     await waitUntil(async () => (await get("settings")) === "settings", { what: "the ConfigMap" });
   });
 
+  it("lists and watches names that contain the separators of a field selector", async () => {
+    const [listed, watched] = ["cn=ops,ou=it", String.raw`corp\ops,metadata.name!=a`];
+    const createRole = (name: string) => create(`/apis/${RBAC}/v1/clusterroles`, { metadata: { name } });
+    await createRole(listed);
+    const { list, untilReady } = await start(`${RBAC}/v1/clusterroles`, { names: [listed, watched] });
+    expect(await list()).to.deep.equal([listed]);
+    await untilReady();
+    await createRole(watched);
+    await waitUntil(async () => ((await list()) as string[]).length > 1, { what: "the watch event" });
+    expect(await list()).to.have.members([listed, watched]);
+  });
+
   it("falls back to the API server for an object that the watch has not delivered yet", async () => {
     const wrap = (connection: ClusterConnection): ClusterConnection => ({
       ...connection,
