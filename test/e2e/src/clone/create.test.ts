@@ -70,7 +70,7 @@ describe("a project with vendored packages", () => {
   // Uses the project `moved` from the previous test.
   it("builds an image that includes every imported file and no secrets", async () => {
     const imported = ["widgets.ts", "api/shop.example.com/v1.mts", "lib/read-kubeconfig.js", "data/teams.json"];
-    const data = ["plugins/sidecar.yaml", "src/ca.crt"];
+    const data = ["plugins/sidecar.yaml", "plugins/limits.json", "src/ca.crt", "lib/package.json"];
     const secrets = [
       ".env",
       ".npmrc",
@@ -79,6 +79,8 @@ describe("a project with vendored packages", () => {
       "admin.conf",
       "id_rsa",
       "deploy/secret.yaml",
+      "gha-creds-1.json",
+      "deploy/service account.json",
     ];
     const unwanted = [...secrets, "plugins/tls.key", "plugins/.env", "src/kubeconfig", "lib/node_modules/a/index.js"];
     for (const file of [...imported, ...data, ...unwanted]) {
