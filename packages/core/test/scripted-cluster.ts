@@ -21,7 +21,7 @@ export interface ScriptedWatch {
 /** Response of a fake API server to a list or watch call. With `hang`, the server never responds. */
 type ScriptedResponse<T> = T | Promise<T> | Error | "hang";
 
-export interface ScriptedCluster extends Pick<ClusterConnection, "list" | "watch" | "listResources"> {
+export interface ScriptedCluster extends Pick<ClusterConnection, "list" | "watch" | "listResources" | "listVersions"> {
   /** The resources in the discovery of each API version. */
   served: string[];
   /** The response to all lists from now on. */
@@ -61,6 +61,7 @@ export function createScriptedCluster(): ScriptedCluster {
     opened: "ok" as ScriptedResponse<"ok">,
     served: [] as string[],
     listResources: async () => cluster.served,
+    listVersions: async () => [],
     lists: 0,
     watches,
     newest: () => {

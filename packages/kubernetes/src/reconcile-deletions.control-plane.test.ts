@@ -1,6 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { type ClusterConnection, definePlugin, type KubernetesObject, type ObjectKey } from "@gatewright/core";
+import {
+  type ClusterConnection,
+  type ClusterError,
+  definePlugin,
+  type KubernetesObject,
+  type ObjectKey,
+} from "@gatewright/core";
+import type { AnyCluster } from "@gatewright/core/cluster";
 import { createPipeline } from "@gatewright/core/review";
+import { reconcile } from "@gatewright/testing";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
@@ -60,8 +68,18 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
       what: `the status ${status}`,
     });
 
+  const schema = { openAPIV3Schema: { type: "object" } };
+  const toVersions = (served: string[]) =>
+    ["v1", "v2"].map((name) => ({ name, served: served.includes(name), storage: name === "v2", schema }));
+
+  async function serve(...served: string[]): Promise<void> {
+    const path = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/databases.${group}`;
+    await plane.request(path, { method: "PATCH", body: { spec: { versions: toVersions(served) } } });
+    await untilStatus(served.includes("v1") ? 200 : 404);
+  }
+
   async function installCrd(): Promise<void> {
-    const versions = [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object" } } }];
+    const versions = toVersions(["v1", "v2"]);
     await create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
       metadata: { name: `databases.${group}` },
       spec: { group, scope: "Namespaced", names: { kind: "Database", plural: "databases" }, versions },
@@ -103,7 +121,11 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
           await onFailedGet?.();
           throw error;
         }),
-      list: (resource, options) => catchUp(resource).then(() => connection.list(resource, options)),
+      async list(resource, options) {
+        const isForCache = options?.plugin === undefined;
+        if (isForCache) await catchUp(resource);
+        return connection.list(resource, options);
+      },
       watch: async (resource, options) => delayEvents(resource, await connection.watch(resource, options)),
     };
   }
@@ -268,6 +290,81 @@ describe("a reconciler whose object isn't in the cache, on a real API server", (
       expect(await nextCall()).to.equal("orders is gone");
     });
   }
+
+  it("retries while only another version is served, and gets the parent after a rollback", async () => {
+    await grant(READ);
+    await installCrd();
+    await startServer();
+    isBehind = true;
+    await createDatabase();
+    await serve("v2");
+    await createSecret();
+    await waitUntil(() => failedGets > 2 || calls.length > 0, { what: "a retry" });
+    expect(calls).to.deep.equal([]);
+    // The rollback comes between a 404 and its check.
+    onFailedGet = () => serve("v1");
+    expect(await nextCall()).to.equal("orders");
+  });
+
+  it("retries while an optional resource has only another version, until its CRD is deleted", async () => {
+    await grant(READ);
+    await installCrd();
+    await createDatabase();
+    await startServer({ optional: true });
+    expect(await nextCall()).to.equal("orders");
+    await serve("v2");
+    await waitUntil(() => failedGets > 2 || calls.length > 0, { what: "a retry" });
+    expect(calls).to.deep.equal([]);
+    await kubectl(`delete crd databases.${group}`);
+    expect(await nextCall()).to.equal("orders is gone");
+  });
+
+  /** Returns the results of a reconciler's own calls for the Database in `v1`, or the statuses of their errors. */
+  async function callInReconciler(otherReads: object = {}): Promise<Record<string, unknown>> {
+    const resource = `${group}/v1/databases`;
+    const results: Record<string, unknown> = {};
+    const orders = { apiVersion: `${group}/v1`, kind: "Database", metadata: { name: "orders", namespace: id } };
+    const plugin = definePlugin({
+      name: id,
+      reads: {
+        "v1/namespaces": { keep: () => true, names: [id] },
+        [resource]: { keep: () => true, optional: true },
+        ...otherReads,
+      },
+      writes: { [resource]: ["update", "delete"] },
+      reconcile: {
+        resource: "v1/namespaces",
+        async handle(_, context) {
+          const cluster = context.cluster as AnyCluster;
+          const toStatus = (error: unknown) => (error as ClusterError).status;
+          results["get"] = await cluster.get(resource, "orders", { namespace: id }).catch(toStatus);
+          results["list"] = await cluster.list(resource).catch(toStatus);
+          results["update"] = await cluster.update(resource, orders).catch(toStatus);
+          results["delete"] = await cluster.delete(resource, "orders", { namespace: id }).catch(toStatus);
+        },
+      },
+    });
+    const cluster = await connectCluster({ kubeconfig: plane.kubeconfig });
+    try {
+      await reconcile(plugin(), { cluster });
+    } finally {
+      await cluster.close();
+    }
+    return results;
+  }
+
+  it("rejects the handler's own calls for a version that is gone, unless the plugin reads a served one", async () => {
+    const missing = { get: undefined, list: [], update: 404, delete: 404 };
+    await grant(READ);
+    expect(await callInReconciler(), "without the CRD").to.deep.equal(missing);
+    await installCrd();
+    expect(await callInReconciler(), "without the object").to.deep.equal(missing);
+    await createDatabase();
+    await serve("v2");
+    await waitUntil(async () => (await plane.request(`/apis/${group}/v1`)).status === 404, { what: "discovery" });
+    expect(await callInReconciler()).to.deep.equal({ get: 503, list: 503, update: 503, delete: 503 });
+    expect(await callInReconciler({ [`${group}/v2/databases`]: () => true })).to.deep.equal(missing);
+  });
 
   for (const read of [{}, { optional: true }, { names: ["orders"] }, { namespaces: ["default"] }]) {
     it(`handles the key { name: "all" } with the read ${JSON.stringify(read)}`, async () => {

@@ -47,7 +47,7 @@ export interface PluginCaches {
 }
 
 export interface PluginCachesOptions {
-  readonly connection: Pick<ClusterConnection, "list" | "watch" | "listResources" | "namespace">;
+  readonly connection: Pick<ClusterConnection, "list" | "watch" | "listResources" | "listVersions" | "namespace">;
   readonly reads: readonly DeclaredRead[];
   /** Returns whether this server is the conversion webhook of a resource. @default it converts none */
   readonly isConverted?: (resource: string) => boolean;

@@ -286,8 +286,13 @@ export interface HandlerScope {
   logWrite?(verb: string, resource: string, object: ObjectName): void;
   readonly signal: AbortSignal;
   readonly watchdog?: Watchdog | undefined;
-  /** Whether `get` also asks the API server for an object or an optional resource that was missing before. */
-  readonly skipsNegativeCache?: boolean;
+  /** Whether calls fail for a version that is no longer served, instead of reporting that its objects are missing. */
+  readonly rejectsUnserved?: boolean;
+  /**
+   * Whether a `get` without a result counts as a deletion. It then also asks the API server for an object or an optional
+   * resource that was missing before.
+   */
+  readonly confirmsDeletion?: boolean;
 }
 
 /** Creates `context.cluster` for one call of a handler. @internal */

@@ -5,7 +5,7 @@ import type { Logger } from "../logger.ts";
 import { findClosestMatch } from "../suggest.ts";
 import type { DeclaredRead } from "./cluster.ts";
 import type { CallOptions, ClusterConnection } from "./connection.ts";
-import { toOutageError } from "./outage.ts";
+import { OutageError, toOutageError } from "./outage.ts";
 
 /**
  * Returns a `catch` handler that swallows the error if an optional resource isn't installed. It rethrows all other
@@ -27,6 +27,38 @@ export function ignoreNotInstalled(
     if (served.includes(plural)) throw error;
     return undefined;
   };
+}
+
+/** Returns whether an error is a 404 for the URL as a whole. The 404 for a missing object has the object's name. */
+export function isUnknownPath(error: unknown): boolean {
+  const { code, status, cause } = getClusterErrorFields(error);
+  const name = (cause as { details?: { name?: string } } | undefined)?.details?.name;
+  return code === "GW_CLUSTER" && status === 404 && !name;
+}
+
+/** Returns the keys of a resource in all versions that the cluster serves, such as `example.com/v2/widgets`. */
+export async function listServedKeys(
+  resource: string,
+  connection: Pick<ClusterConnection, "listResources" | "listVersions">,
+  options: CallOptions,
+): Promise<string[]> {
+  const { group = "", resource: plural = "" } = parseResourceKey(resource) ?? {};
+  // The core group has only one version.
+  if (group === "") return [];
+  const keys: string[] = [];
+  for (const version of await connection.listVersions(group, options)) {
+    const plurals = await connection.listResources(`${group}/${version}`, options);
+    if (plurals.includes(plural)) keys.push(`${group}/${version}/${plural}`);
+  }
+  return keys;
+}
+
+/** Creates the error for objects that may exist, but in another version. It isn't a 404, which plugins take for gone. */
+export function createUnservedError(resource: string, servedKeys: readonly string[], cause?: unknown): OutageError {
+  const message =
+    `the API server didn't find ${resource}, but serves ${servedKeys.join(" and ")}, so the objects may still exist: ` +
+    "use a served version, and pass a namespace only for a namespaced resource";
+  return new OutageError(message, { status: 503, reason: "ServiceUnavailable", cause });
 }
 
 /**

@@ -16,6 +16,7 @@ export function toOutageError(
   }: Pick<DeclaredRead, "resource" | "optional"> & { isThirdParty?: boolean | undefined },
   error: unknown,
 ): OutageError | undefined {
+  if (error instanceof OutageError) return error;
   const { code, status = 0, reason = "", retryAfterSeconds, message } = getClusterErrorFields(error);
   // The API server returns 429 while it cannot fill its own cache of the resource.
   const isOutage = status >= 500 || status === 429 || (optional && reason === "Timeout");

@@ -59,6 +59,7 @@ function setUp({
     getOutage: () => undefined,
     isSynced: () => true,
     isInstalled: () => true,
+    getServedKeys: async () => [],
     optional: false,
     synced: Promise.resolve(),
     getListCount: () => 1,

@@ -18,9 +18,9 @@ import type {
   WriteVerb,
 } from "./cluster.ts";
 import { formatReadExample, getSelections, isLimitedByName } from "./cluster.ts";
-import type { ClusterConnection, WriteOptions } from "./connection.ts";
+import type { CallOptions, ClusterConnection, WriteOptions } from "./connection.ts";
 import { createTransform, getKept } from "./keep.ts";
-import { ignoreNotInstalled } from "./not-installed.ts";
+import { createUnservedError, ignoreNotInstalled, isUnknownPath, listServedKeys } from "./not-installed.ts";
 import { toFrozenObject } from "./store.ts";
 
 /** The caches of a server, and its connection to the API server. All plugins of the server share them. @internal */
@@ -123,11 +123,10 @@ class ScopedCluster {
         `may not list ${resource} with the option ${unknownOption}: select objects in reads, or filter the list`,
       );
     }
-    const lists = selectedCaches.map(async (cache) =>
-      cache.isCurrent()
-        ? cache.list(namespace || undefined)
-        : detach(this.#scope, () => this.#listDirectly(connection, cache, namespace)),
-    );
+    const lists = selectedCaches.map(async (cache) => {
+      if (!cache.isCurrent()) return detach(this.#scope, () => this.#listDirectly(connection, cache, namespace));
+      return cache.isInstalled() ? cache.list(namespace || undefined) : this.#assertAbsent(cache).then(() => []);
+    });
     return Promise.all(lists).then((results) => {
       const values = results.flat().map(getKept);
       return Object.freeze(values.filter((value) => value !== undefined));
@@ -156,8 +155,9 @@ class ScopedCluster {
     this.#assertSelected("delete", resource, { name, namespace });
     const { logWrite } = this.#scope;
     if (logWrite) return Promise.resolve(logWrite("delete", resource, { name, namespace }));
-    const callOptions = { ...options, namespace: namespace || undefined };
-    return detach(this.#scope, () => connection.delete(resource, name, { ...callOptions, signal: this.#scope.signal }));
+    const { signal } = this.#scope;
+    const send = () => connection.delete(resource, name, { ...options, namespace: namespace || undefined, signal });
+    return detach(this.#scope, () => this.#send(resource, send, { signal }));
   };
 
   get namespace() {
@@ -175,9 +175,49 @@ class ScopedCluster {
     const cached = cache.get(name, namespace || undefined);
     // Call `getKept` in a promise, so that its error is a rejection, as it is for an uncached object.
     if (cached !== undefined) return Promise.resolve(cached).then(getKept);
-    if (this.#scope.skipsNegativeCache) return undefined;
-    const isKnownMissing = !cache.isInstalled() || this.#shared.missingKeys.has(missingKey);
-    return isKnownMissing ? Promise.resolve(undefined) : undefined;
+    if (this.#scope.confirmsDeletion) return undefined;
+    if (!cache.isInstalled()) return this.#assertAbsent(cache);
+    return this.#shared.missingKeys.has(missingKey) ? Promise.resolve(undefined) : undefined;
+  }
+
+  /** Rejects in a reconciler if the cache of an optional resource is empty only because its version isn't served. */
+  async #assertAbsent({ resource, getServedKeys }: Omit<Cache, "close">): Promise<void> {
+    if (this.#scope.rejectsUnserved) this.#assertNoOtherVersion(resource, await getServedKeys());
+  }
+
+  /** Sends a call. In a reconciler, a 404 for a version that is no longer served becomes another error. */
+  async #send<T>(resource: string, send: () => Promise<T>, options: CallOptions): Promise<T> {
+    try {
+      return await send();
+    } catch (error) {
+      if (!this.#scope.rejectsUnserved || !isUnknownPath(error)) throw error;
+      const { connection } = this.#shared.backend as ClusterBackend;
+      if (!(await this.#isListable(resource, options))) {
+        this.#assertNoOtherVersion(resource, await listServedKeys(resource, connection, options), error);
+      }
+      // A rollback may have brought the version back since the first attempt.
+      return send();
+    }
+  }
+
+  /** A call that wrongly includes or omits a namespace also gets a 404. Discovery lags, so a list tells them apart. */
+  async #isListable(resource: string, options: CallOptions): Promise<boolean> {
+    const backend = this.#shared.backend as ClusterBackend;
+    const read = this.#shared.access.reads.get(resource);
+    const [cache] = read === undefined ? [] : backend.getCaches(read);
+    if (cache === undefined) return false;
+    return backend.connection.list(resource, { ...cache.selection, ...options, limit: 1 }).then(
+      () => true,
+      () => false,
+    );
+  }
+
+  #assertNoOtherVersion(resource: string, servedKeys: readonly string[], cause?: unknown): void {
+    const otherKeys = servedKeys.filter((key) => key !== stripSubresource(resource));
+    const { reads, writes } = this.#shared.access;
+    // A plugin that also declares a served version supports both, and has to be told that this one is missing.
+    const hasFallback = !this.#scope.confirmsDeletion && otherKeys.some((key) => reads.has(key) || writes.has(key));
+    if (otherKeys.length > 0 && !hasFallback) throw createUnservedError(resource, otherKeys, cause);
   }
 
   /** Asks the API server, because the watch lags and requests often refer to objects that were just created. */
@@ -198,7 +238,7 @@ class ScopedCluster {
     const { missingKeys, access } = this.#shared;
     if (missingKeys.size >= MAX_MISSING_KEYS) missingKeys.clear();
     const shouldRemember = cache !== undefined && selection.name !== undefined && !access.writes.has(resource);
-    if (shouldRemember && !this.#scope.skipsNegativeCache) missingKeys.add(missingKey);
+    if (shouldRemember && !this.#scope.confirmsDeletion) missingKeys.add(missingKey);
   }
 
   /** Gets an object without the cache. */
@@ -209,10 +249,9 @@ class ScopedCluster {
     namespace: string | undefined,
   ): Promise<KubernetesObject | undefined> {
     const options = { signal: this.#scope.signal, plugin: this.#shared.plugin };
+    const send = () => connection.get(read.resource, name, { namespace: namespace || undefined, ...options });
     return detach(this.#scope, () =>
-      connection
-        .get(read.resource, name, { namespace: namespace || undefined, ...options })
-        .catch(ignoreNotInstalled(read, connection, options)),
+      this.#send(read.resource, send, options).catch(ignoreNotInstalled(read, connection, options)),
     );
   }
 
@@ -228,13 +267,13 @@ class ScopedCluster {
     const outage = getOutage();
     if (outage !== undefined) return Promise.reject(outage);
     const callOptions = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
-    const key = JSON.stringify([resource, callOptions]);
+    const key = JSON.stringify([resource, callOptions, this.#scope.rejectsUnserved]);
     const pending = this.#shared.pendingLists.get(key);
     if (pending !== undefined) return untilAborted(pending, this.#scope.signal);
     // Don't pass this handler's signal, which would abort the request for all handlers that share it.
     const options = { plugin: this.#shared.plugin };
-    const request = connection
-      .list(resource, { ...callOptions, transform, ...options })
+    const send = () => connection.list(resource, { ...callOptions, transform, ...options });
+    const request = this.#send(resource, send, options)
       .catch(ignoreNotInstalled({ resource, optional }, connection, options))
       // A connection may ignore the `transform` option, so apply it here too. It leaves transformed objects as is.
       .then((list) => list?.items.map(transform) ?? [])
@@ -258,13 +297,12 @@ class ScopedCluster {
       logWrite(verb, resource, object.metadata ?? {});
       return Promise.resolve(toFrozenObject(clone(object)));
     }
-    const writeOptions: WriteOptions = {
-      fieldManager: `gatewright-${this.#shared.plugin}`,
-      signal: this.#scope.signal,
-    };
+    const { signal } = this.#scope;
+    const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#shared.plugin}`, signal };
     // Copy the object now, because the plugin could change it before the detached call starts.
     const copy = clone(object);
-    return detach(this.#scope, () => connection[verb](resource, copy, writeOptions).then(toFrozenObject));
+    const send = () => connection[verb](resource, copy, writeOptions).then(toFrozenObject);
+    return detach(this.#scope, () => this.#send(resource, send, { signal }));
   }
 
   #getActiveBackend(verb: string): ClusterBackend {

@@ -59,6 +59,7 @@ export async function reconcileObject(
       return error;
     },
     signal: term.signal,
+    rejectsUnserved: true,
   };
 
   const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
@@ -99,15 +100,17 @@ async function getUncached(
   );
   if (cache === undefined) return undefined;
   try {
-    const cluster = plugin.openCluster({ ...scope, skipsNegativeCache: true });
+    const cluster = plugin.openCluster({ ...scope, confirmsDeletion: true });
     return await cluster.get(cache.resource, name, { namespace });
   } catch (error) {
     const { status } = getClusterErrorFields(error);
-    // Deleting the CRD results in a 404.
+    // Deleting the CRD results in a 404. A version that is no longer served has another status.
     if (status === 404) return undefined;
     // Deleting a namespace also deletes the server's Role in it, but leaves the watch open. The 403 alone proves
     // nothing, because a starting API server returns it until it has loaded the Roles.
     if (status === 403 && cache.selection.namespace !== undefined && cache.isCurrent()) {
+      // The cache of an optional resource is also empty if only its version is gone.
+      if (!cache.isInstalled() && (await cache.getServedKeys()).length > 0) throw error;
       return getKept(cache.get(name, namespace));
     }
     throw error;

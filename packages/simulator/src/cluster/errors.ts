@@ -21,12 +21,16 @@ export const notAllowed = (hint?: string): ClusterError => {
   return createError(405, "MethodNotAllowed", hint === undefined ? message : `${message} (${hint})`);
 };
 
+/** The name in the `Status` distinguishes a missing object from a resource that isn't served. */
+const createMissingError = (name: string, message: string): ClusterError =>
+  new ClusterError(message, { status: 404, reason: "NotFound", cause: { kind: "Status", details: { name } } });
+
 export const notFound = (resource: string, name: string): ClusterError =>
-  createError(404, "NotFound", `${resource} "${name}" not found`);
+  createMissingError(name, `${resource} "${name}" not found`);
 
 export const namespaceNotFound = (name: string): ClusterError => {
   const hint = "add the Namespace to objects: createFakeCluster({ objects })";
-  return createError(404, "NotFound", `namespaces "${name}" not found (${hint})`);
+  return createMissingError(name, `namespaces "${name}" not found (${hint})`);
 };
 
 export const alreadyExists = (resource: string, name: string): ClusterError =>
