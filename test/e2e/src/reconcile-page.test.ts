@@ -13,6 +13,7 @@ import { findSnippets } from "../../../scripts/snippets.ts";
 
 const PAGE = "docs/reference/reconcile.md";
 const RESOURCE = "example.com/v1/announcements";
+const LARGE_ID = '"id":1234567890123456789';
 
 const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
 const crd = {
@@ -54,6 +55,8 @@ describe(`the finalizer example in ${PAGE}`, () => {
       const metadata = { name: "a", namespace, finalizers: ["example.com/other"] };
       const object = { apiVersion: "example.com/v1", kind: "Announcement", metadata, spec: { text: "hello" } };
       const created = await cluster.create(RESOURCE, object, { fieldManager: "test" });
+      const path = "/apis/example.com/v1/namespaces/default/announcements/a";
+      await plane.kubectl(["patch", "announcements", "a", "--type=merge", `--patch={"spec":{${LARGE_ID}}}`]);
       const name = `announcement-${created.metadata?.uid}`;
       const getAnnouncement = () => cluster.get(RESOURCE, "a", { namespace });
       const getConfigMap = () => cluster.get("v1/configmaps", name, { namespace: cluster.namespace });
@@ -69,6 +72,7 @@ describe(`the finalizer example in ${PAGE}`, () => {
       await reconcile(plugin(), { cluster });
       expect(await getConfigMap()).to.equal(undefined);
       expect(await getAnnouncement()).to.have.deep.nested.property("metadata.finalizers", ["example.com/other"]);
+      expect((await plane.request(path)).text).to.include(LARGE_ID);
     } finally {
       await cluster.close();
     }

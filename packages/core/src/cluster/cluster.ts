@@ -1,4 +1,5 @@
 import type { Kinds, Scopes } from "@gatewright/kubernetes-types";
+import type { IntegerDigits } from "../json/exact-integers.ts";
 import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
 import { stripSubresource } from "../k8s/resource.ts";
 import type { SideEffects } from "../k8s/rule.ts";
@@ -293,6 +294,8 @@ export interface HandlerScope {
    * resource that was missing before.
    */
   readonly confirmsDeletion?: boolean;
+  /** The exact digits of the large integers that the handler gets or reads, for its writes. */
+  readonly readDigits?: Set<IntegerDigits>;
 }
 
 /** Creates `context.cluster` for one call of a handler. @internal */

@@ -1,5 +1,7 @@
 import { ClusterError, GatewrightError } from "../errors.ts";
 import { clone } from "../json/clone.ts";
+import type { IntegerDigits } from "../json/exact-integers.ts";
+import { attachDigits, copyWithDigits, getDigits, IntegerHistory } from "../json/stored-integers.ts";
 import { parseLabelSelector } from "../k8s/label-selector.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { stripSubresource } from "../k8s/resource.ts";
@@ -44,6 +46,7 @@ interface SharedState {
   readonly pendingLists: Map<string, Promise<readonly KubernetesObject[]>>;
   /** A negative cache for objects in `names`. It needs no invalidation, because the watch cache is checked first. */
   readonly missingKeys: Set<string>;
+  readonly integers: IntegerHistory;
 }
 
 /** A plugin's entry in `reads`, and the means to read its objects. */
@@ -76,7 +79,14 @@ export function createScopedCluster(
   access: ClusterAccess,
   backend: ClusterBackend | undefined,
 ): ScopedClusterFactory {
-  const shared: SharedState = { plugin, access, backend, pendingLists: new Map(), missingKeys: new Set() };
+  const shared: SharedState = {
+    plugin,
+    access,
+    backend,
+    pendingLists: new Map(),
+    missingKeys: new Set(),
+    integers: new IntegerHistory(),
+  };
   return (scope) => new ScopedCluster(shared, scope) as unknown as AnyCluster;
 }
 
@@ -86,10 +96,13 @@ export function createScopedCluster(
 class ScopedCluster {
   readonly #shared: SharedState;
   readonly #scope: HandlerScope;
+  #readDigits: Set<IntegerDigits> | undefined;
 
   constructor(shared: SharedState, scope: HandlerScope) {
     this.#shared = shared;
     this.#scope = scope;
+    this.#readDigits = scope.readDigits;
+    scope.readDigits?.forEach((digits) => shared.integers.record(digits));
   }
 
   readonly get = (resource: string, name: string | undefined, { namespace }: NamespaceOption = {}) => {
@@ -128,7 +141,7 @@ class ScopedCluster {
       return cache.isInstalled() ? cache.list(namespace || undefined) : this.#assertAbsent(cache).then(() => []);
     });
     return Promise.all(lists).then((results) => {
-      const values = results.flat().map(getKept);
+      const values = results.flat().map((cached) => this.#getKept(cached));
       return Object.freeze(values.filter((value) => value !== undefined));
     });
   };
@@ -169,12 +182,21 @@ class ScopedCluster {
     return detach(this.#scope, () => backend.username());
   };
 
+  #getKept(cached: KubernetesObject): unknown {
+    return getKept(cached, (digits) => this.#recordDigits(digits));
+  }
+
+  #recordDigits(digits: IntegerDigits): void {
+    (this.#readDigits ??= new Set()).add(digits);
+    this.#shared.integers.record(digits);
+  }
+
   /** Returns the result of a `get`, or undefined instead of a promise if the cache can't answer it. */
   #getFromCache({ name, namespace, cache, missingKey }: Lookup): Promise<unknown> | undefined {
     if (!cache?.isCurrent()) return undefined;
     const cached = cache.get(name, namespace || undefined);
     // Call `getKept` in a promise, so that its error is a rejection, as it is for an uncached object.
-    if (cached !== undefined) return Promise.resolve(cached).then(getKept);
+    if (cached !== undefined) return Promise.resolve().then(() => this.#getKept(cached));
     if (this.#scope.confirmsDeletion) return undefined;
     if (!cache.isInstalled()) return this.#assertAbsent(cache);
     return this.#shared.missingKeys.has(missingKey) ? Promise.resolve(undefined) : undefined;
@@ -227,7 +249,9 @@ class ScopedCluster {
     if (outage !== undefined) return Promise.reject(outage);
     const isSelected = parseLabelSelector(lookup.selection.labelSelector ?? "");
     return this.#getDirectly(connection, read, lookup.name, lookup.namespace).then((object) => {
-      if (object !== undefined && isSelected(object.metadata?.labels)) return getKept(createTransform(read)(object));
+      if (object !== undefined && isSelected(object.metadata?.labels)) {
+        return this.#getKept(createTransform(read)(object));
+      }
       this.#recordMiss(lookup);
       return undefined;
     });
@@ -299,10 +323,24 @@ class ScopedCluster {
     }
     const { signal } = this.#scope;
     const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#shared.plugin}`, signal };
-    // Copy the object now, because the plugin could change it before the detached call starts.
-    const copy = clone(object);
-    const send = () => connection[verb](resource, copy, writeOptions).then(toFrozenObject);
+    let copy: KubernetesObject;
+    try {
+      // Copy the object now, because the plugin could change it before the detached call starts.
+      copy = copyWithDigits(object, (rounded) => this.#shared.integers.find(rounded, this.#readDigits ?? []));
+    } catch (error) {
+      return rejectWithStatus(422, "Invalid", `${verb} ${resource}: ${(error as Error).message}`);
+    }
+    const send = () => connection[verb](resource, copy, writeOptions).then((stored) => this.#toResult(stored));
     return detach(this.#scope, () => this.#send(resource, send, { signal }));
+  }
+
+  #toResult(stored: KubernetesObject): KubernetesObject {
+    const result = toFrozenObject(stored);
+    const digits = getDigits(stored);
+    if (digits === undefined) return result;
+    attachDigits(result, digits);
+    this.#recordDigits(digits);
+    return result;
   }
 
   #getActiveBackend(verb: string): ClusterBackend {

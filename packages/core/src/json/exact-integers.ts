@@ -7,7 +7,11 @@
 export type IntegerDigits = ReadonlyMap<string, string>;
 
 // Cast, because TypeScript 7.0 has no types for `JSON.rawJSON`, although every supported Node.js version has it.
-const { rawJSON } = JSON as unknown as { rawJSON(text: string): object };
+export const { rawJSON, isRawJSON } = JSON as unknown as {
+  rawJSON(text: string): object;
+  /** Missing in older browsers, which can run the playground. */
+  isRawJSON?(value: unknown): boolean;
+};
 
 /** Returns whether a value is an integer so large that `JSON.parse` may have rounded it. */
 export function isLargeInteger(value: unknown): value is number {
@@ -42,6 +46,7 @@ export function countWrittenIntegers(text: string): number {
 /**
  * Parses JSON like `JSON.parse`, and also returns the exact digits of large integers, which JavaScript rounds. This
  * takes several times as long as `JSON.parse`. The text must already be known to be valid JSON.
+ * @internal
  */
 export function parseJson(text: string): { value: unknown; digits: IntegerDigits } {
   const integers = new Set<string>();

@@ -2,6 +2,7 @@ import { inspect } from "node:util";
 import type { HandlerScope, ObjectName } from "../cluster/cluster.ts";
 import { getKept, isIgnored } from "../cluster/keep.ts";
 import { GatewrightError, getClusterErrorFields } from "../errors.ts";
+import type { IntegerDigits } from "../json/exact-integers.ts";
 import type { ReconcileResult } from "../plugin/reconcile-types.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
 import { formatKey, parseKey } from "./keys.ts";
@@ -41,6 +42,7 @@ export async function reconcileObject(
   const skipsWrites = plugin.enforcement !== "enforce" && plugin.reconcile.alwaysApply !== true;
   const logWrite = (verb: string, resource: string, target: ObjectName) =>
     log.info({ verb, resource, namespace: target.namespace, name: target.name }, "would write, not enforced");
+  const readDigits = new Set<IntegerDigits>();
   // Unlike a review, a reconcile is never a dry run, and it may always write what the plugin declares in `writes`.
   const scope: HandlerScope = {
     ...(skipsWrites && { logWrite }),
@@ -60,14 +62,18 @@ export async function reconcileObject(
     },
     signal: term.signal,
     rejectsUnserved: true,
+    readDigits,
   };
 
-  const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
   const cached = caches.map((cache) => cache.get(name, namespace)).find(Boolean);
   // An ignored object may have opted in since the cache lost its watch.
   const isKept = cached !== undefined && !isIgnored(cached);
-  const object = (isKept ? getKept(cached) : await getUncached(plugin, key, caches, scope)) as object | undefined;
+  const kept = isKept
+    ? getKept(cached, (digits) => readDigits.add(digits))
+    : await getUncached(plugin, key, caches, scope);
+  const object = kept as object | undefined;
   term.signal.throwIfAborted();
+  const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
   const handle = (watched?: WatchedCall) =>
     plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
   try {
@@ -111,7 +117,7 @@ async function getUncached(
     if (status === 403 && cache.selection.namespace !== undefined && cache.isCurrent()) {
       // The cache of an optional resource is also empty if only its version is gone.
       if (!cache.isInstalled() && (await cache.getServedKeys()).length > 0) throw error;
-      return getKept(cache.get(name, namespace));
+      return getKept(cache.get(name, namespace), (digits) => scope.readDigits?.add(digits));
     }
     throw error;
   }

@@ -4,7 +4,8 @@ import type { Dispatcher } from "undici";
 import type { ConnectionPools, RequestClass } from "./connection-pools.ts";
 import type { CredentialProvider, Credentials } from "./credentials.ts";
 import { toClusterError, toUnreachableError } from "./errors.ts";
-import { parseJson, readText } from "./response-body.ts";
+import { parseObject } from "./parse-objects.ts";
+import { readText } from "./response-body.ts";
 import { abortable, type Deadline } from "./timeouts.ts";
 
 /** An HTTP request to the API server, without credentials. */
@@ -105,7 +106,7 @@ export async function requestJson(
   client: HttpClient,
   request: ApiRequest,
   { signal, endsAt }: Deadline,
-  read: BodyReader = async (body) => parseJson(await readText(body)),
+  read: BodyReader = async (body) => parseObject(await readText(body)),
 ): Promise<unknown> {
   const apiCall = client.describe(request);
   const mapReadErrors = async <T>(reading: Promise<T>): Promise<T> => {
