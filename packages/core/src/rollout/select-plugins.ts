@@ -58,11 +58,17 @@ export function selectPlugins(compared: ComparedCall, request: AdmissionRequest)
   const chosen = new Set<OwnListing>();
   const failures: OwnListing[] = [];
 
+  const listSuccessors = (listing: Listing): OwnListing[] =>
+    findSuccessors(listing, filterSamePlugin(registered, listing), filterSamePlugin(own, listing), matches);
+  // With other options, an effect must be meant for this request, and no other call may repeat it.
+  const isSafe = (mine: OwnListing, listing: Listing): boolean =>
+    !mine.hasEffects ||
+    mine.options === listing.options ||
+    (covers(mine.call, call) && registered.every((other) => other === listing || !listSuccessors(other).includes(mine)));
   for (const listing of expected) {
-    const others = filterSamePlugin(registered, listing);
-    for (const mine of findSuccessors(listing, others, filterSamePlugin(own, listing), matches)) {
+    for (const mine of listSuccessors(listing)) {
       if (!matches(mine)) failures.push(...toMismatches(mine));
-      else if (isMeant(mine, listing, others)) chosen.add(mine);
+      else if (isSafe(mine, listing)) chosen.add(mine);
       else failures.push({ ...mine, plugin: toFailingPlugin(mine.plugin, phase, UNCLEAR) });
     }
   }
@@ -132,11 +138,4 @@ function findMostAlike<T extends Listing>(listings: readonly T[], to: Listing): 
     return traits.reduce((score, trait) => 2 * score + Number(trait), 0);
   };
   return listings.reduce((best, listing) => (getScore(listing) > getScore(best) ? listing : best));
-}
-
-/** Returns whether a successor's effects are those that one of the two versions has for the request. */
-function isMeant(mine: OwnListing, expected: Listing, registered: readonly Listing[]): boolean {
-  if (!mine.hasEffects || mine.options === expected.options) return true;
-  // Another call may run a listing whose selectors have become wider.
-  return covers(mine.call, expected.call) && (registered.length === 1 || covers(expected.call, mine.call));
 }
