@@ -58,13 +58,17 @@ export function selectPlugins(compared: ComparedCall, request: AdmissionRequest)
   const chosen = new Set<OwnListing>();
   const failures: OwnListing[] = [];
 
+  // Other calls can get the request in another API version.
   const listSuccessors = (listing: Listing): OwnListing[] =>
-    findSuccessors(listing, filterSamePlugin(registered, listing), filterSamePlugin(own, listing), matches);
+    findSuccessors(listing, filterSamePlugin(registered, listing), filterSamePlugin(own, listing), (mine) =>
+      listing.call === call ? matches(mine) : true,
+    );
   // With other options, an effect must be meant for this request, and no other call may repeat it.
   const isSafe = (mine: OwnListing, listing: Listing): boolean =>
     !mine.hasEffects ||
     mine.options === listing.options ||
-    (covers(mine.call, call) && registered.every((other) => other === listing || !listSuccessors(other).includes(mine)));
+    (covers(mine.call, call) &&
+      registered.every((other) => other === listing || !listSuccessors(other).includes(mine)));
   for (const listing of expected) {
     for (const mine of listSuccessors(listing)) {
       if (!matches(mine)) failures.push(...toMismatches(mine));
