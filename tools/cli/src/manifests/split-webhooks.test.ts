@@ -14,8 +14,9 @@ const widgets = protect("example.com/v1/widgets");
 describe("gatewright manifests with webhooks that are split by API version", () => {
   const folder = useConfigurationFolder();
 
-  async function run(webhooks: object) {
-    await folder.write("gatewright.yaml", JSON.stringify({ deployment: { image: "example.com/a:1" }, webhooks }));
+  async function run(webhooks: object, registration: object | false = false) {
+    const file = { deployment: { image: "example.com/a:1" }, registration, webhooks };
+    await folder.write("gatewright.yaml", JSON.stringify(file));
     const terminal = createTestTerminal({ cwd: folder.path() });
     expect(await runGatewright(["manifests", "-c", "gatewright.yaml"], terminal), terminal.err()).to.equal(0);
     const lines = terminal.err().split("\n");
@@ -37,6 +38,10 @@ export default definePlugin({ name: "versions", validate: ["v1", "v2", "v3"].map
     expect(warnings[0]).to.match(/\/webhooks\/a\.example\.com: warning: .*docs\/registration\.md#/);
     expect(warnings[1]).to.include("/webhooks/b.example.com: warning: ");
     expect(out).to.match(/^#.* webhook namespace-tenancy\.a\.example\.com, .*: namespace-tenancy$/m);
+  });
+
+  it("doesn't warn with automatic registration", async () => {
+    expect((await run({ "a.example.com": { plugins: [widgets, tenancy] } }, {})).warnings).to.be.empty;
   });
 
   it("doesn't warn if no webhook is split", async () => {
