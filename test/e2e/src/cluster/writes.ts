@@ -65,3 +65,42 @@ export async function createPods(
   await Promise.all(Array.from({ length: CLIENTS }, (_, index) => runClient(`write-${index}`)));
   return result;
 }
+
+/**
+ * Tries to store forbidden Pods and autoscalers, and checks valid autoscalers in dry runs, until `signal` aborts.
+ *
+ * @returns how many forbidden objects were denied, and a line for each wrong result
+ */
+export async function createForbiddenObjects(
+  cluster: ClusterConnection,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<{ denied: number; problems: string[] }> {
+  const metadata = { generateName: "forbidden-", namespace };
+  const scaleTargetRef = { apiVersion: "apps/v1", kind: "Deployment", name: "web" };
+  const createAutoscaler = (maxReplicas: number, dryRun: boolean) =>
+    cluster.create(
+      "autoscaling/v2/horizontalpodautoscalers",
+      {
+        apiVersion: "autoscaling/v2",
+        kind: "HorizontalPodAutoscaler",
+        metadata,
+        spec: { scaleTargetRef, maxReplicas },
+      },
+      { fieldManager: "test", dryRun },
+    );
+  const spec = { containers: [{ name: "main", image: "busybox:latest" }] };
+  const createPod = () =>
+    cluster.create("v1/pods", { apiVersion: "v1", kind: "Pod", metadata, spec }, { fieldManager: "test" });
+  const result = { denied: 0, problems: [] as string[] };
+  while (!signal.aborted) {
+    for (const create of [createPod, () => createAutoscaler(11, false)]) {
+      const message = await create().then(({ kind }) => `stored a forbidden ${kind}`, String);
+      if (/has no version|must be at most 10/.test(message)) result.denied++;
+      else result.problems.push(message);
+    }
+    await createAutoscaler(10, true).catch((error: unknown) => result.problems.push(String(error)));
+    await delay(50);
+  }
+  return result;
+}

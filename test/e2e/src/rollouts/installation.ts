@@ -4,6 +4,7 @@ import { createServer, type Server } from "@gatewright/core";
 import { connectCluster, registerWebhooks } from "@gatewright/kubernetes";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
+import { createRecordingLogger } from "../../../../packages/core/test/log-recorder.ts";
 import { createAuthority } from "../../../../packages/core/test/test-authority.ts";
 import { gatewright } from "../plugins/gatewright-command.ts";
 import { pod } from "../pods.ts";
@@ -32,6 +33,7 @@ export class Installation {
   readonly #plane: ControlPlane;
   readonly #files: { cert: string; key: string; ca: string };
   readonly #replicas: Server[] = [];
+  readonly #log = createRecordingLogger();
   #service!: Service;
   /** The running release. Undefined after a failed rollout, so that the next test starts with a fresh one. */
   #release: Release | undefined;
@@ -77,8 +79,16 @@ export class Installation {
     this.#release = release;
   }
 
-  /** Replaces the running release, and sends traffic at each stage. Fails if a problem outlasts the rollout. */
-  async rollOut(release: Release, traffic: Traffic, { isManual = false } = {}): Promise<RolloutResult> {
+  /**
+   * Replaces the running release, and sends traffic at each stage. Fails if a problem outlasts the rollout.
+   *
+   * @param options - `isRefused` is for a release whose webhooks the API server refuses
+   */
+  async rollOut(
+    release: Release,
+    traffic: Traffic,
+    { isManual = false, isRefused = false } = {},
+  ): Promise<RolloutResult> {
     const oldReplica = this.#newest;
     await this.#startReplica(release, { isManual });
     const newReplica = this.#newest;
@@ -98,6 +108,13 @@ export class Installation {
     if (isManual) {
       await this.#runRegisterCommand(release);
       await this.#waitForRegistration();
+    } else if (isRefused) {
+      await this.#completeRollout();
+      const what = "the API server's refusal";
+      await waitUntil(() => JSON.stringify(this.#log.written()).includes("undeclared"), {
+        what,
+        timeoutMs: TIMEOUT_MS,
+      });
     } else {
       problems.push(...(await this.#findProblemsDuringRegistration(traffic)));
     }
@@ -129,7 +146,7 @@ export class Installation {
     const replica = await createServer({
       host: "127.0.0.1",
       port: 0,
-      log: "silent",
+      log: this.#log,
       tls: { files: this.#files },
       shutdown: { gracePeriodSeconds: 0 },
       cluster: () => connectCluster({ kubeconfig: this.#plane.kubeconfig }),

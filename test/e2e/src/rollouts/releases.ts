@@ -79,6 +79,27 @@ const maxReplicasV2 = definePlugin({
   },
 })();
 
+const anyAutoscaler = definePlugin({
+  name: "any-autoscaler",
+  validate: { on: { "autoscaling/*/horizontalpodautoscalers": ["CREATE"] }, handle() {} },
+})();
+
+/** The replicas share this, as those of etcd-leader-guard share its key. */
+const takenNames = new Set<string>();
+
+/** Denies a forbidden Pod, and a valid one whose side effect has already happened. */
+const lock = definePlugin({
+  name: "lock",
+  validate: {
+    on: onPodCreate,
+    sideEffects: "NoneOnDryRun",
+    handle({ name = "", object }, { deny }) {
+      if (object.spec?.hostNetwork || takenNames.has(name)) deny("the name is locked");
+      takenNames.add(name);
+    },
+  },
+})();
+
 /** Denies all Pods, or none. */
 const gate = definePlugin({
   name: "gate",
@@ -96,7 +117,7 @@ const strict = runAsNonRoot({ strict: true });
 const exception = { namespace: "default", reason: "a test", until: "2999-01-01" };
 const lenient = { plugins: [noHostNetwork] };
 const enforcing = { plugins: [noHostNetwork, strict] };
-// With `idleMutator`, the mutating webhook stays after a move, which would otherwise be a rename.
+// With `idleMutator`, the mutating webhook stays after a move.
 const labeling = { plugins: [noHostNetwork, requiresLabel, idleMutator, otherMutator] };
 const failingOpen: WebhookOptions = { plugins: [otherMutator], failurePolicy: "Ignore" };
 const withPaths = (prefix: string) => ({
@@ -122,7 +143,10 @@ const releases = {
   },
   "another uid": { a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })] } },
   "custom paths": { a: withPaths("custom") },
-  "other custom paths": { a: withPaths("other") },
+  "another uid and selector": {
+    a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })], ...inNamespace("default") },
+  },
+  "another selector": { a: { ...enforcing, ...inNamespace("default") } },
   renamed: { b: enforcing },
   "open gate": { a: lenient, b: { plugins: [gate({})], ...inNamespace("default") } },
   "closed gate elsewhere": { a: lenient, c: { plugins: [gate({ closed: true })], ...inNamespace("other") } },
@@ -132,15 +156,23 @@ const releases = {
     b: { plugins: [otherValidator, noHostNetwork] },
   },
   "plugin in b": { a: { plugins: [otherValidator] }, b: { plugins: [otherValidator, noHostNetwork] } },
+  "plugin in b, with a typo": {
+    a: { plugins: [otherValidator] },
+    b: { plugins: [otherValidator, noHostNetwork], matchConditions: [{ name: "typo", expression: "requst.dryRun" }] },
+  },
+  "plugin alone in b": { a: { plugins: [otherValidator] }, b: lenient },
+  "swapped names": { a: lenient, b: { plugins: [otherValidator] } },
+  "lock in a": { a: { plugins: [otherValidator, lock] }, b: { plugins: [otherValidator] } },
+  "lock in b": { a: { plugins: [otherValidator] }, b: { plugins: [otherValidator, lock] } },
   grouped: { a: { plugins: [otherValidator, noHostNetwork] } },
   "mutator in a": { a: labeling },
-  "mutator in both": { a: labeling, b: failingOpen },
   "mutator in b": { a: { plugins: [noHostNetwork, requiresLabel, idleMutator] }, b: failingOpen },
   "two paths": withValidatePaths("/one", "/two"),
-  "unused paths": withValidatePaths("/three", "/four"),
   "swapped paths": withValidatePaths("/two", "/one"),
   v1: { a: { plugins: [maxReplicasV1] } },
   v2: { a: { plugins: [maxReplicasV2] } },
+  split: { a: { plugins: [maxReplicasV1, anyAutoscaler] } },
+  "split the other way": { a: { plugins: [anyAutoscaler, maxReplicasV1] } },
   "both versions": { a: { plugins: [maxReplicasV1] }, b: { plugins: [maxReplicasV2] } },
   "v2 in another webhook": { b: { plugins: [maxReplicasV2] } },
 } satisfies Record<string, Record<string, WebhookOptions>>;

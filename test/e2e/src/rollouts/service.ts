@@ -5,6 +5,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import type { Server } from "@gatewright/core";
+import { toPlainPath } from "@gatewright/core/config";
 
 type Replica = Pick<Server, "url">;
 
@@ -37,7 +38,7 @@ export async function startService(
     const { url = "" } = incoming;
     const body = await text(incoming);
     const router = routers.get(JSON.parse(body).request.name) ?? defaultRouter;
-    const response = await call(await router(url.replace(/\?.*/, "")), url, body);
+    const response = await call(await router(toPlainPath(url.replace(/\?.*/, ""))), url, body);
     outgoing.writeHead(response.statusCode ?? 502, { "Content-Type": response.headers["content-type"] });
     await pipeline(response, outgoing);
   };
