@@ -8,11 +8,10 @@ import { addCas, findUntrustingWebhooks, mergeCaBundle } from "./ca-bundle.ts";
 import {
   type ConversionOptions,
   CRDS,
-  findConversionConflict,
-  findCrdMismatch,
   getMissingConversionWarning,
   isConversionUpToDate,
   type LiveCrd,
+  readConversionTarget,
   withoutSchemas,
   writeConversion,
 } from "./conversion-webhooks.ts";
@@ -114,19 +113,23 @@ export class ConversionRegistrar {
   }
 
   async #update(endpoint: ConversionEndpoint, isLeader: () => boolean): Promise<Problem | undefined> {
-    const { connection } = this.#task;
+    const { connection, settings } = this.#task;
     if (!isLeader() && this.isTrusted()) return undefined;
-    const live = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
-    if (live === undefined) {
+    const target = await readConversionTarget(connection, endpoint, settings);
+    if (target.state === "missing") {
       const message = "the conversion webhook will be registered once its CustomResourceDefinition is installed";
       return { level: "warn", message, reason: "the CustomResourceDefinition does not exist", isPermanent: true };
     }
+    if (target.state === "foreign") {
+      if (!isLeader()) return undefined;
+      return { level: "error", message: FAILURE_MESSAGE, reason: target.reason, isPermanent: true };
+    }
+    const { live, mismatch } = target;
     // Add this replica's CA without waiting for the leader, whose CA may differ. The write triggers the next update.
     if (!this.#isTrustedBy(live)) return this.#addOwnCa(live, endpoint);
     if (!isLeader()) return undefined;
     const problem = await this.#register(live, endpoint, isLeader);
     // Unknown versions don't prevent registration: without the webhook, all versions would silently lose fields.
-    const mismatch = findCrdMismatch(live, endpoint);
     if (problem !== undefined || mismatch === undefined) return problem;
     return { level: "error", message: "requests for a version fail", reason: mismatch, isPermanent: true };
   }
@@ -141,10 +144,6 @@ export class ConversionRegistrar {
 
   async #register(live: LiveCrd, endpoint: ConversionEndpoint, isLeader: () => boolean): Promise<Problem | undefined> {
     const { connection, settings, certificate, timings } = this.#task;
-    const conflict = findConversionConflict(live, settings);
-    if (conflict !== undefined) {
-      return { level: "error", message: FAILURE_MESSAGE, reason: conflict, isPermanent: true };
-    }
     const deployment = await getDeployment(connection, settings);
     const rollout = this.#checkRollout(deployment);
     // Don't wait for a rollout to complete. Old replicas may fail a conversion, but the strategy `None` loses fields.

@@ -1,4 +1,5 @@
 import type { ClusterConnection, ConversionEndpoint, KubernetesObject } from "@gatewright/core";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import { isEqualData } from "@gatewright/core/k8s";
 import {
   belongsToInstallation,
@@ -8,7 +9,8 @@ import {
   toClientConfig,
   type WebhookClient,
 } from "../configurations/webhook-configurations.ts";
-import { CA_ADDED_ANNOTATION } from "./ca-bundle.ts";
+import { CA_ADDED_ANNOTATION, callsServer } from "./ca-bundle.ts";
+import type { RegistrationSettings } from "./registration-settings.ts";
 
 /** The resource key of CustomResourceDefinitions. @internal */
 export const CRDS = "apiextensions.k8s.io/v1/customresourcedefinitions";
@@ -150,10 +152,53 @@ export async function writeConversion(
   await connection.apply(CRDS, { ...patch, metadata: { ...patch.metadata, resourceVersion } }, writeOptions);
 }
 
-/** Returns why a server must not change the conversion of a CustomResourceDefinition, and what to do. @internal */
-export function findConversionConflict(
+/** A conversion's CustomResourceDefinition, and what speaks against registering the conversion in it. */
+export type ConversionTarget =
+  | { readonly state: "missing" }
+  /** The conversion is somebody else's. */
+  | { readonly state: "foreign"; readonly reason: string }
+  /** `mismatch` is set if the CustomResourceDefinition has a kind or versions that the conversion doesn't know. */
+  | { readonly state: "writable"; readonly live: LiveCrd; readonly mismatch: string | undefined };
+
+/** Reads the CustomResourceDefinition of a conversion. A server and `gatewright register` do this before each write. */
+export async function readConversionTarget(
+  connection: Pick<ClusterConnection, "get">,
+  endpoint: ConversionEndpoint,
+  settings: RegistrationSettings,
+): Promise<ConversionTarget> {
+  const live = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
+  if (live === undefined) return { state: "missing" };
+  const reason = findOtherOwner(live, settings) ?? findOtherServer(live, settings);
+  if (reason !== undefined) return { state: "foreign", reason };
+  return { state: "writable", live, mismatch: findCrdMismatch(live, endpoint) };
+}
+
+/**
+ * Returns why a server outside the cluster must not replace a conversion webhook. It would never be restored, so the
+ * resource would fail whenever that machine is offline.
+ */
+function findOtherServer(
+  { metadata, spec }: LiveCrd,
+  { name, clientConfig, isDeploymentOptional }: RegistrationSettings,
+): string | undefined {
+  if (clientConfig.url === undefined || !isDeploymentOptional) return undefined;
+  const called = spec?.conversion?.webhook?.clientConfig;
+  if (called === undefined || callsServer({ clientConfig: called }, clientConfig)) return undefined;
+  if (metadata?.labels?.[CONVERTED_BY_LABEL] === name) return undefined;
+  const { service, url } = called;
+  const server = service === undefined ? url : `Service ${service.namespace}/${service.name}`;
+  const crd = metadata?.name ?? "";
+  return (
+    `${server} converts CustomResourceDefinition ${crd}, and would not be restored when this server stops: ` +
+    "remove the conversion from this configuration, or to replace it anyway, " +
+    `run kubectl label --overwrite crd ${shellQuote(crd)} ${shellQuote(`${CONVERTED_BY_LABEL}=${name}`)}`
+  );
+}
+
+/** Returns why annotations forbid a server to change a conversion, and what to do. */
+function findOtherOwner(
   { metadata }: LiveCrd,
-  { installation, certManager }: Pick<ConversionOptions, "installation" | "certManager">,
+  { installation, certManager }: RegistrationSettings,
 ): string | undefined {
   // A missing annotation defaults to this server's own value, so it's never a conflict.
   const owner = metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? installation;

@@ -28,8 +28,8 @@ export const NOT_ENFORCED_YET = "nothing is enforced yet, because the API server
 
 type Connection = Pick<ClusterConnection, "get" | "create" | "apply" | "update" | "delete">;
 
-/** `skipped` means that the probe couldn't run, so it says nothing about the server. @internal */
-export type FirstInstallationResult =
+/** `skipped` means that the probe couldn't run, so it says nothing about the server. */
+type FirstInstallationResult =
   | { readonly state: "reached" }
   | { readonly state: "unreachable" | "skipped"; readonly reason: string };
 
@@ -39,7 +39,7 @@ export function hasPluginWebhook({ metadata, webhooks = [] }: LiveConfiguration)
   return webhooks.some(({ name }) => name !== reachability.name);
 }
 
-/** Returns whether writing `desired` would register the first webhook of a plugin. @internal */
+/** Returns whether writing `desired` would register the first webhook of a plugin. */
 export function isFirstInstallation(desired: readonly WebhookConfiguration[], live: LiveConfigurations): boolean {
   return desired.some(hasPluginWebhook) && !listExisting(live).some(hasPluginWebhook);
 }
@@ -49,7 +49,6 @@ export function isFirstInstallation(desired: readonly WebhookConfiguration[], li
  * can't, so read the configurations again afterward.
  *
  * @throws ClusterError if the API server is unavailable, or rejects the webhook configuration
- * @internal
  */
 export async function checkFirstInstallation(
   connection: Connection,
@@ -59,7 +58,7 @@ export async function checkFirstInstallation(
   const endpoints = [createReachabilityEndpoint(settings.name)];
   for (const configuration of webhookConfigurations(endpoints, settings)) {
     await writeUnlessChanged(connection, configuration, live.validate).catch((error: { status?: number }) => {
-      // The other writer is the server or `gatewright register`, and both register the reachability webhook too.
+      // Every other writer registers the reachability webhook too.
       if (error.status !== 409) throw error;
     });
   }
@@ -80,8 +79,8 @@ export async function checkFirstInstallation(
 }
 
 /**
- * Writes the validating configuration, but fails with 409 if it has changed since `live` was read. The server and
- * `gatewright register` often run at the same time, and neither may remove the webhooks that the other has just added.
+ * Writes the validating configuration, but fails with 409 if it has changed since `live` was read. Two runs of
+ * `gatewright register` can overlap, and neither may remove the webhooks that the other has just added.
  */
 async function writeUnlessChanged(
   connection: Connection,

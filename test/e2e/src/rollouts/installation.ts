@@ -1,12 +1,16 @@
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createServer, type Server } from "@gatewright/core";
 import { connectCluster, registerWebhooks } from "@gatewright/kubernetes";
+import {
+  createReachabilityEndpoint,
+  registerManually,
+  resolveRegistrationSettings,
+} from "@gatewright/kubernetes/registration";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { createRecordingLogger } from "../../../../packages/core/test/log-recorder.ts";
 import { createAuthority } from "../../../../packages/core/test/test-authority.ts";
-import { gatewright } from "../plugins/gatewright-command.ts";
 import { pod } from "../pods.ts";
 import { getWebhooks, MARKER, pods, type Release, type Traffic } from "./releases.ts";
 import { type Router, type Service, startService } from "./service.ts";
@@ -106,7 +110,7 @@ export class Installation {
     const problemsBeforeRegistration = await this.#findProblems(traffic, () => newReplica);
 
     if (isManual) {
-      await this.#runRegisterCommand(release);
+      await this.#registerManually();
       await this.#waitForRegistration();
     } else if (isRefused) {
       await this.#completeRollout();
@@ -183,23 +187,18 @@ export class Installation {
     expect(status, text).to.equal(200);
   }
 
-  async #runRegisterCommand(release: Release): Promise<void> {
-    const config = join(this.#plane.dir, `revision-${this.#revision}.config.mjs`);
-    // Only the command reads this file. It needs the URL, because nothing routes to a real Service here.
-    const options = {
-      tls: { files: this.#files },
-      cluster: {},
-      deployment: {},
-      registration: { url: this.#service.url },
-    };
-    await writeFile(
-      config,
-      `import { defineConfig } from "${import.meta.resolve("@gatewright/server")}";
-      import { getWebhooks } from "${import.meta.resolve("./releases.ts")}";
-      const webhooks = getWebhooks("${release}", "${this.#revision}");
-      export default defineConfig({ ...${JSON.stringify(options)}, webhooks });`,
-    );
-    await gatewright("register", "--no-wait", "--config", config, "--kubeconfig", this.#plane.kubeconfig);
+  /** Does what `gatewright register` does, whose file can't combine manual registration with a URL. */
+  async #registerManually(): Promise<void> {
+    const connection = await connectCluster({ kubeconfig: this.#plane.kubeconfig });
+    const settings = resolveRegistrationSettings({ url: this.#service.url }, { namespace: NAMESPACE });
+    const endpoints = [...this.#newest.endpoints, createReachabilityEndpoint(NAME)];
+    const ca = await readFile(this.#files.ca, "utf8");
+    try {
+      const result = await registerManually(connection, { settings, endpoints }, ca, expect.fail);
+      expect(result).to.include({ state: "registered" });
+    } finally {
+      await connection.close();
+    }
   }
 
   /** Waits until the API server uses both webhook configurations of the newest revision. */

@@ -15,7 +15,7 @@ const FILE = `
 tls: { files: { cert: tls.crt, key: tls.key, ca: ca.crt } }
 deployment: {}
 cluster: {}
-registration: { settleSeconds: 0 }
+registration: false
 webhooks:
   pods.example.com:
     plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }]
@@ -32,6 +32,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false, apiServerArgs });
     await folder.write("ca.crt", plane.ca);
     await folder.write("gatewright.yaml", FILE);
+    await folder.write("automatic.yaml", FILE.replace("registration: false", "registration: { settleSeconds: 0 }"));
   });
 
   const run = async (command: string, ...args: string[]) => {
@@ -40,6 +41,8 @@ describe("gatewright register and unregister, with a real API server", () => {
     return { code, out: terminal.out(), err: terminal.err() };
   };
   const kubeconfigArgs = () => ["--kubeconfig", plane.kubeconfig];
+  /** Only a file with automatic registration can skip the 10 s after the rollout. */
+  const verify = () => run("register", "-c", "automatic.yaml", "--timeout", "0", ...kubeconfigArgs());
   const getHttpStatus = async (kind: string) =>
     (await plane.request(`/apis/admissionregistration.k8s.io/v1/${kind.toLowerCase()}s/gatewright`)).status;
 
@@ -79,9 +82,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     const { generation } = (await plane.request(`${path}/gatewright`)).body.metadata;
     const body = { status: { ...counts, observedGeneration: generation } };
     await plane.request(`${path}/gatewright/status`, { method: "PATCH", body });
-    expect((await run("register", ...kubeconfigArgs())).err).to.include(
-      "Service gatewright-system/gatewright does not exist",
-    );
+    expect((await verify()).err).to.include("Service gatewright-system/gatewright does not exist");
     const service = { selector: labels, ports: [{ port: 443, targetPort: 8443 }] };
     await plane.request("/api/v1/namespaces/gatewright-system/services", {
       body: { metadata: { name: "gatewright" }, spec: service },
@@ -91,9 +92,12 @@ describe("gatewright register and unregister, with a real API server", () => {
   // There are no servers behind this Deployment.
   it("registers no plugin's webhook until the API server can call the server, and status says so", async () => {
     const notEnforced = /nothing is enforced yet, because .*: failed calling webhook.*service mesh/s;
-    const { code, out, err } = await run("register", "--no-wait", ...kubeconfigArgs());
-    expect([code, out]).to.deep.equal([1, ""]);
-    expect(err).to.match(notEnforced);
+    // The second command only waits, so the first one stands in for its server.
+    const runs = [["--no-wait"], ["-c", "automatic.yaml"]].map((args) => run("register", ...args, ...kubeconfigArgs()));
+    for (const { code, out, err } of await Promise.all(runs)) {
+      expect([code, out]).to.deep.equal([1, ""]);
+      expect(err).to.match(notEnforced);
+    }
     const names = await plane.kubectl(["get", KINDS.join(), "-o", "jsonpath={.items[*].webhooks[*].name}"]);
     expect(names.stdout).to.equal("gatewright.reachable.gatewright.dev");
     const status = await run("status", "-o", "json", ...kubeconfigArgs());
@@ -104,13 +108,12 @@ describe("gatewright register and unregister, with a real API server", () => {
   it("registers with a warning if a policy denies the check", async () => {
     const allowProbes = await denyProbes(plane);
     expect((await run("status", "-o", "json", ...kubeconfigArgs())).out).to.include("nothing is enforced yet");
-    // The second run is an upgrade.
-    for (let round = 0; round < 2; round++) {
-      const { code, err } = await run("register", ...kubeconfigArgs());
+    const skipped = /^warning: cannot check whether the API server can call the webhooks: .*deny-probes.*\n$/m;
+    for (const { code, err } of [await run("register", "--no-wait", ...kubeconfigArgs()), await verify()]) {
       expect(code, err).to.equal(0);
-      expect(err).to.match(/^warning: cannot check whether the API server can call the webhooks: .*deny-probes.*\n$/);
-      for (const kind of KINDS) expect(await getHttpStatus(kind)).to.equal(200);
+      expect(err).to.match(skipped);
     }
+    for (const kind of KINDS) expect(await getHttpStatus(kind)).to.equal(200);
     await allowProbes();
     expect((await run("status", "-o", "json", ...kubeconfigArgs())).out).not.to.include("nothing is enforced yet");
   });
@@ -158,7 +161,7 @@ describe("gatewright register and unregister, with a real API server", () => {
   });
 
   it("reports registered webhooks that the API server cannot call, and keeps them", async () => {
-    const { code, out, err } = await run("register", ...kubeconfigArgs());
+    const { code, out, err } = await verify();
     expect(err).to.include("the webhooks are registered, but the API server cannot call them: ");
     expect(code).to.equal(1);
     expect(out.split("\n")[1]).to.match(/^MutatingWebhookConfiguration +gatewright +pods\.example\.com +Fail$/);

@@ -31,6 +31,9 @@ const reader = definePlugin({
   validate: { on: { "v1/limitranges": ["CREATE"] }, handle() {} },
 });
 
+const findCa = async () => ({ kind: "secret", name: "gatewright-tls" }) as const;
+const NO_WAIT = { wait: false, timeoutSeconds: 0, showProgress() {} };
+
 // Each test continues with the cluster of the test before it.
 describe("a server with a conversion, on a real API server", () => {
   let plane: ControlPlane;
@@ -109,6 +112,22 @@ describe("a server with a conversion, on a real API server", () => {
     await untilLogged("the CustomResourceDefinition does not exist");
     const [response] = await once(get(`${url}/readyz`, { rejectUnauthorized: false, agent: false }), "response");
     expect((await response.toArray()).join("")).to.equal("ok");
+  });
+
+  it("leaves a conversion that somebody's Service serves alone, until the user runs the advised command", async () => {
+    const clientConfig = { service: { name: "operator", namespace: "shop", path: "/convert", port: 443 } };
+    const conversion = { strategy: "Webhook", webhook: { conversionReviewVersions: ["v1"], clientConfig } };
+    const crd = widgetCrd();
+    await kubectl(["apply", "-f", "-"], { ...crd, spec: { ...crd.spec, conversion } });
+    await untilLogged("Service shop/operator converts");
+    expect(await getConversion()).to.deep.equal(conversion);
+    const settings = resolveRegistrationSettings({ url }, { namespace: "default" });
+    const plan = { settings, endpoints: [], conversions: server.conversions, port: 9, findCa, isSelfRegistering: true };
+    const error = await register(admin, plan, NO_WAIT).then(() => "it was registered", String);
+    const [, command = expect.fail(error)] = /Service shop\/operator converts .* run kubectl (.*)/.exec(error) ?? [];
+    await kubectl(command.split(" "));
+    await untilRegistered();
+    await kubectl(["delete", "crd", CRD_NAME]);
   });
 
   it("registers in a CustomResourceDefinition that is installed later, without permission to patch others", async () => {
@@ -236,10 +255,9 @@ describe("a server with a conversion, on a real API server", () => {
 
   it("is registered by gatewright register, unless another installation has the CustomResourceDefinition", async () => {
     const run = (namespace: string) => {
-      const settings = resolveRegistrationSettings({ url: "https://127.0.0.1:9", name: namespace }, { namespace });
-      const ca = { kind: "secret", name: "gatewright-tls" } as const;
-      const plan = { settings, endpoints: [], conversions: server.conversions, port: 9, ca };
-      return register(admin, plan, { timeoutSeconds: undefined, showProgress() {} });
+      const settings = resolveRegistrationSettings({ url: "https://127.0.0.1:9" }, { namespace });
+      const plan = { settings, endpoints: [], conversions: server.conversions, port: 9, findCa };
+      return register(admin, plan, NO_WAIT);
     };
     await patchCrd({ metadata: { annotations: { "gatewright.dev/installation": "other/gatewright" } } });
     expect(String(await run("default").catch((error: unknown) => error))).to.contain("other/gatewright converts");
@@ -250,9 +268,8 @@ describe("a server with a conversion, on a real API server", () => {
 
   const registerWith = (connection: ClusterConnection, options: { certManagerCertificate?: string } = {}) => {
     const settings = resolveRegistrationSettings({ url: "https://127.0.0.1:10", ...options }, { namespace: "default" });
-    const ca = { kind: "secret", name: "gatewright-tls" } as const;
-    const plan = { settings, endpoints: [], conversions: server.conversions, port: 10, ca };
-    return register(connection, plan, { timeoutSeconds: undefined, showProgress() {} });
+    const plan = { settings, endpoints: [], conversions: server.conversions, port: 10, findCa };
+    return register(connection, plan, NO_WAIT);
   };
 
   it("is registered by gatewright register while another client changes the CustomResourceDefinition", async () => {
@@ -269,10 +286,9 @@ describe("a server with a conversion, on a real API server", () => {
   it("is registered by gatewright register although the API server cannot call a first installation", async () => {
     const settings = resolveRegistrationSettings({ url: "https://127.0.0.1:11" }, { namespace: "default" });
     await unregister(admin, settings);
-    const ca = { kind: "secret", name: "gatewright-tls" } as const;
     const endpoints = [{ ...createReachabilityEndpoint("gatewright"), name: "plugin.example.com" }];
-    const plan = { settings, endpoints, conversions: server.conversions, port: 11, ca };
-    const error = await register(admin, plan, { timeoutSeconds: undefined, showProgress() {} }).catch(String);
+    const plan = { settings, endpoints, conversions: server.conversions, port: 11, findCa };
+    const error = await register(admin, plan, NO_WAIT).catch(String);
     expect(error).to.include("nothing is enforced yet");
     expect((await getConversion())?.webhook?.clientConfig?.url).to.equal(`https://127.0.0.1:11/convert/${CRD_NAME}`);
   });

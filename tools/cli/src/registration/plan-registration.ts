@@ -1,14 +1,8 @@
 import { dirname, join, resolve } from "node:path";
-import { ConfigurationError, type ConversionEndpoint, describeServer, type WebhookEndpoint } from "@gatewright/core";
-import {
-  createReachabilityEndpoint,
-  findForbiddenExclusions,
-  type RegistrationSettings,
-  resolveRegistrationSettings,
-} from "@gatewright/kubernetes/registration";
-import { type InspectedConfigFile, inspectConfigFile } from "@gatewright/server/config";
-import { DEFAULT_PORT, getDefaultNamespace } from "../arguments/cluster.ts";
-import { configLoaders } from "../arguments/config-loaders.ts";
+import type { DesiredRegistration, RegistrationSettings } from "@gatewright/kubernetes/registration";
+import type { InspectedConfigFile } from "@gatewright/server/config";
+import { DEFAULT_PORT } from "../arguments/cluster.ts";
+import { readRegistration } from "../arguments/read-registration.ts";
 import { getCertificateSecretName } from "../manifests/objects/certificate.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -20,26 +14,25 @@ export type CaSource =
   /** `ca.crt` of a Secret in the server's namespace. */
   | { readonly kind: "secret"; readonly name: string };
 
-export interface RegistrationPlan {
-  readonly settings: RegistrationSettings;
-  readonly endpoints: readonly WebhookEndpoint[];
-  /** @default none */
-  readonly conversions?: readonly ConversionEndpoint[];
-  /** Whether the server also registers its webhooks itself. @default false */
+export interface RegistrationPlan extends DesiredRegistration {
+  /** Whether the server registers its webhooks itself. @default false */
   readonly isSelfRegistering?: boolean;
   /** The port on which the server listens. */
   readonly port: number;
-  readonly ca: CaSource;
+  /**
+   * Finds the CA, which isn't needed to wait for a server that registers itself.
+   *
+   * @throws CommandError if the CA is not known
+   */
+  findCa(): Promise<CaSource>;
 }
 
 /**
- * Reads from a configuration file which webhooks must be registered, and how. Imports the plugins, but does not start
- * them.
+ * Like `readRegistration`, but adds the port and the CA.
  *
  * @param caFile - CA to use instead of the configured one; relative to the terminal's folder
  * @param namespace - namespace of the server if the file does not contain it
  * @throws ConfigurationError with all errors in the file
- * @throws CommandError if the CA is not known
  */
 export async function planRegistration(
   { cwd }: Pick<Terminal, "cwd">,
@@ -47,23 +40,13 @@ export async function planRegistration(
   caFile: string | undefined,
   namespace?: string,
 ): Promise<RegistrationPlan> {
-  const inspected = await inspectConfigFile(resolve(cwd, config), configLoaders);
-  const description = await describeServer(inspected.options);
-  const { registration } = inspected;
-  const settings = resolveRegistrationSettings(registration, {
-    namespace: namespace ?? getDefaultNamespace(inspected.file.deployment?.name),
-  });
-  const endpoints = [...description.endpoints, createReachabilityEndpoint(settings.name)];
-  const forbidden = findForbiddenExclusions(endpoints, settings.namespace);
-  if (forbidden.length > 0) {
-    throw new ConfigurationError(forbidden.map(inspected.locate), config);
-  }
+  const { inspected, ...registration } = await readRegistration({ cwd }, config, namespace);
   const { port = DEFAULT_PORT } = inspected.file;
-  const { conversions } = description;
-  const plan = { settings, endpoints, conversions, port, isSelfRegistering: Boolean(inspected.file.registration) };
-  if (caFile === undefined) return { ...plan, ca: await resolveCaSource(inspected, settings) };
-  const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
-  return { ...plan, ca: { kind: "pem", pem } };
+  const findCa = async (): Promise<CaSource> => {
+    if (caFile === undefined) return resolveCaSource(inspected, registration.settings);
+    return { kind: "pem", pem: await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`) };
+  };
+  return { ...registration, port, findCa };
 }
 
 async function resolveCaSource(

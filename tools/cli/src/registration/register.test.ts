@@ -26,9 +26,9 @@ webhooks:
     plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }]
 `;
 
-function createCluster(): ClusterConnection {
+function createCluster({ replicas = 2 } = {}): ClusterConnection {
   const metadata = { name: "gatewright", namespace: NAMESPACE };
-  const status = { replicas: 2, updatedReplicas: 2, availableReplicas: 2 };
+  const status = { replicas, updatedReplicas: 2, availableReplicas: 2 };
   const labels = { app: "gatewright" };
   const containers = [{ name: "server", ports: [{ name: "https", containerPort: 8443 }] }];
   const deployment = {
@@ -56,7 +56,8 @@ describe("webhook registration", () => {
   const plan = async (text = FILE): Promise<RegistrationPlan> => {
     await folder.write("ca.crt", await testCa());
     const config = await folder.write("gatewright.yaml", text);
-    return planRegistration(createTestTerminal(), config, undefined);
+    // A file with `registration: false` can't shorten `settleSeconds`.
+    return { ...(await planRegistration(createTestTerminal(), config, undefined)), isSelfRegistering: false };
   };
   const options = { timeoutSeconds: 5, showProgress() {}, pollIntervalMs: 5 };
   const getValidatingConfiguration = (connection: ClusterConnection) =>
@@ -92,7 +93,7 @@ describe("webhook registration", () => {
 
   it("fails if the Service does not route to the server, even without waiting for the rollout", async () => {
     const connection = createCluster();
-    const noWait = { ...options, timeoutSeconds: undefined };
+    const noWait = { ...options, wait: false };
     const missing = await plan(FILE.replace("Seconds: 0", "Seconds: 0, service: { name: hook }"));
     expect(await rejection(register(connection, missing, noWait))).to.include(
       "1: the webhooks were not registered: Service gatewright-system/hook does not exist",
@@ -129,7 +130,7 @@ describe("webhook registration", () => {
     const kind = "ValidatingWebhookConfiguration";
     await connection.create(CONFIGURATIONS.validate, { apiVersion, kind, metadata }, AS_TEST);
     expect(await rejection(register(connection, await plan(), options))).to.include(
-      '1: the webhook configurations "gatewright" belong to another client: choose another registration.name',
+      '1: the webhooks were not registered: the webhook configurations "gatewright" belong to another client: choose another registration.name',
     );
     expect(await rejection(unregister(connection, serverNames))).to.match(
       /^1: ValidatingWebhookConfiguration gatewright was not created by Gatewright and was not deleted/,
@@ -157,6 +158,36 @@ describe("webhook registration", () => {
       expect((await rejection(register(connection, planned, options))).split(": choose another ")[1]).to.equal(advice);
     });
   }
+
+  describe("with automatic registration", () => {
+    const planAutomatic = async (text = FILE) => ({ ...(await plan(text)), isSelfRegistering: true });
+    const patient = { ...options, timeoutSeconds: 600, serverDelayMs: 0 };
+
+    it("writes nothing, needs no CA, and gives up before the timeout if the server registers nothing", async () => {
+      const connection = createCluster();
+      const planned = await planAutomatic(FILE.replace("ca: ca.crt", "ca: /only/in/the/pod.crt"));
+      expect(await rejection(register(connection, planned, patient))).to.match(
+        /^1: the server has not registered its webhooks\nfor the cause, run gatewright status/,
+      );
+      expect(await getValidatingConfiguration(connection)).to.equal(undefined);
+    });
+
+    it("doesn't wait for the server with --no-wait during a rollout", async () => {
+      const connection = createCluster({ replicas: 3 });
+      const noWait = { ...patient, serverDelayMs: 600_000, wait: false };
+      expect(await rejection(register(connection, await planAutomatic(), noWait))).to.include(
+        "only after its rollout, and 1 old replicas",
+      );
+    });
+
+    it("warns, but succeeds, if the webhooks have no record of their plugins", async () => {
+      const connection = createCluster();
+      await register(connection, await plan(), options);
+      const warnings: string[] = [];
+      await register(connection, await planAutomatic(), { ...patient, onWarning: (text) => warnings.push(text) });
+      expect(warnings.join()).to.match(/^the plugins were not compared[^,]*, because[^,]*$/);
+    });
+  });
 
   it("marks the Deployment as unregistered from unregister() until the next register()", async () => {
     const connection = createCluster();

@@ -24,8 +24,8 @@ export function statusCommand(terminal: Terminal): Command {
     .summary("show the server's health and any problems")
     .description(
       "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle " +
-        "verifies them, conversions, caches, exceptions that expire soon, objects " +
-        "that were removed from the file, and the denials and errors of the last hour by plugin. The command is " +
+        "verifies them, conversions, caches, exceptions that expire soon, how the " +
+        "cluster differs from the configuration file, and the denials and errors of the last hour by plugin. The command is " +
         "read-only and doesn't need a configuration file.",
     )
     .addOption(outputOption())
@@ -40,6 +40,7 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
   const { compareWithFile } = await import("./compare-with-file.ts");
+  const { checkDifferences } = await import("./check-differences.ts");
   const server = await resolveServer(terminal, options);
   const configFile = await readMatchingConfig(terminal, server);
   const rows = await withCluster(terminal, options, async (connection, showProgress) => {
@@ -47,7 +48,8 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
     const serverRows = await readStatus(connection, await connectToPods(terminal, options), server);
     if (configFile === undefined) return serverRows;
     const installation = { ...server, config: configFile.path, file: configFile.content };
-    return [...serverRows, ...(await compareWithFile(connection, installation))];
+    const differenceRows = await checkDifferences(terminal, connection, installation);
+    return [...serverRows, ...differenceRows, ...(await compareWithFile(connection, installation))];
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({

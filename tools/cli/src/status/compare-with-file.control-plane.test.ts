@@ -1,5 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { connectCluster } from "@gatewright/kubernetes";
+import { registerManually } from "@gatewright/kubernetes/registration";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import type { ControlPlane } from "@gatewright/testing/control-plane";
@@ -8,9 +10,11 @@ import { before, describe, it } from "mocha";
 import { denyProbes } from "../../test/deny-probes.ts";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
+import { readRegistration } from "../arguments/read-registration.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
 const webhooks = { "a.example.com": { plugins: [{ plugin: "@gatewright/policies/no-node-ports" }] } };
+const REGISTER = "register --no-wait";
 const DEPLOYMENT = { namespace: "gates", image: "registry.example.com/gatewright:1" };
 
 describe("obsolete objects, with a real API server", () => {
@@ -42,6 +46,16 @@ describe("obsolete objects, with a real API server", () => {
     expect(code, text).to.equal(0);
     await kubectl("apply --server-side -f -", out);
   }
+  /** Stands in for the server, which has no Pods here. */
+  async function registerAsServer() {
+    const connection = await connectCluster({ kubeconfig: plane.kubeconfig });
+    const registration = await readRegistration({ cwd }, "gatewright.yaml");
+    try {
+      return await registerManually(connection, registration, await testCa(), () => {});
+    } finally {
+      await connection.close();
+    }
+  }
   /** Expects that a command fails, and runs the commands that it advises. */
   async function followAdvice(command: string) {
     const { code, text } = await run(command);
@@ -51,24 +65,24 @@ describe("obsolete objects, with a real API server", () => {
   }
 
   it("makes register fail until everything that was removed from the file is deleted", async () => {
-    const register = "register --no-wait --ca-file test-ca.crt";
-    await writeFile(join(cwd, "test-ca.crt"), await testCa());
     await install({ deployment: DEPLOYMENT, webhooks });
-    expect((await run(register)).code).to.equal(0);
+    await registerAsServer();
+    expect((await run(REGISTER)).code).to.equal(0);
 
     const deployment = { ...DEPLOYMENT, networkPolicy: { enabled: false } };
     await install({ deployment, registration: { name: "renamed" }, webhooks });
-    expect(await followAdvice(register))
+    await registerAsServer();
+    expect(await followAdvice(REGISTER))
       .to.contain("validatingwebhookconfiguration/gatewright")
       .and.contain("networkpolicy/gatewright");
-    expect((await run(register)).code).to.equal(0);
+    expect((await run(REGISTER)).code).to.equal(0);
   });
 
   it("doesn't advise deleting the enforcing configuration while a new name is pending", async () => {
     await allowProbes();
     await install({ deployment: DEPLOYMENT, registration: { name: "pending" }, webhooks });
     // No server is running, so the new name gets only the reachability webhook.
-    expect((await run("register --no-wait --ca-file test-ca.crt")).text).to.contain("nothing is enforced yet");
+    expect(await registerAsServer()).to.include({ state: "unreachable" });
     const { text } = await run("status");
     expect(text).to.match(/^removed +error .*still registered/m);
     expect(text).not.to.contain("kubectl delete");

@@ -1,3 +1,5 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { waitForAuthorizer } from "@gatewright/test-helpers";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
@@ -24,7 +26,11 @@ const WEBHOOKS = `webhooks:
       - plugin: "@gatewright/plugin-run-as-nonroot"
         exceptions: [{ namespace: legacy, reason: migration, until: ${until} }]
   secrets.example.com:
+    namespaceSelector: { matchExpressions: [{ key: stage, operator: NotIn, values: [test] }] }
+    matchConditions: [{ name: named, expression: "request.name != ''" }]
     plugins: [{ plugin: ./broken.mjs }]
+  services.example.com:
+    plugins: [{ plugin: "@gatewright/policies/no-node-ports", enforcement: warn }]
 `;
 
 describe("gatewright status", () => {
@@ -76,6 +82,88 @@ describe("gatewright status", () => {
       "exception: warning: run-as-nonroot: legacy/* expires in N days",
       "last hour: ok: no denials and no errors",
     ]);
+  });
+
+  const CONFIGURATION = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
+  const readVersion = async () => (await plane.request(CONFIGURATION)).body.metadata.resourceVersion as string;
+  const run = async (...args: string[]) => {
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const code = await runGatewright([...args, "--kubeconfig", plane.kubeconfig], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  };
+  /** Runs both commands with the leader's file after a change. */
+  async function compare(from: string | RegExp = "", to = "") {
+    const text = await readFile(join(folder.path(), "gatewright-0.yaml"), "utf8");
+    const config = await folder.write("changed.yaml", text.replace(from, to));
+    const version = await readVersion();
+    const register = await run("register", "-c", config, "--timeout", "0");
+    expect(await readVersion(), "the configuration's resourceVersion").to.equal(version);
+    const { code, lines } = await status(plane.kubeconfig, "-c", config);
+    expect(code, lines.join("\n")).to.equal(register.code);
+    return { ...register, rows: lines.filter((line) => line.startsWith("file: ")).join("\n") };
+  }
+
+  const latestTag = "{ plugin: '@gatewright/policies/no-latest-tag' }";
+  const secrets = "validating webhook secrets.example.com";
+  for (const [from, to, difference] of [
+    [
+      "webhooks:",
+      `webhooks:\n  tags.example.com: { plugins: [${latestTag}] }`,
+      "webhook tags.example.com is only in the file",
+    ],
+    [/ {2}services\.example.*/s, "", "validating webhook services.example.com is only in the cluster"],
+    ["no-node-ports", "no-external-ips", "plugins: [no-external-ips] in the file, but [no-node-ports] in the cluster"],
+    [", enforcement: warn", "", "no-node-ports is enforced in the file, but not in the cluster"],
+    ["./broken.mjs", "./updates.mjs", `${secrets}: rules: only in the file: UPDATE v1/secrets`],
+    ["[test]", "[dev]", `${secrets}: namespaceSelector: only in the file: stage NotIn [dev]`],
+    [/ {4}namespaceSelector.*\n/, "", `${secrets}: namespaceSelector: only in the cluster: stage NotIn [test]`],
+    [/ {4}matchConditions.*\n/, "", `${secrets}: matchConditions: only in the cluster: named (request.name != '')`],
+  ] as const) {
+    it(`exits with 1, like register, if ${difference}`, async () => {
+      await folder.write("updates.mjs", BROKEN.replace('"CREATE"', '"CREATE", "UPDATE"'));
+      const { code, out, err, rows } = await compare(from, to);
+      expect([code, out]).to.deep.equal([1, ""]);
+      for (const text of [err, rows]) expect(text).to.include(difference).and.include("environment variables");
+    });
+  }
+
+  it("accepts, like register, other options, and what clouds and other clients add", async () => {
+    const { webhooks } = (await plane.request(CONFIGURATION)).body;
+    const index = webhooks.findIndex(({ name }: { name: string }) => name === "secrets.example.com");
+    const added = { ...webhooks[index], name: "added.example.org", rules: [] };
+    const body = [
+      {
+        op: "add",
+        path: `/webhooks/${index}/namespaceSelector/matchExpressions/-`,
+        value: { key: "control-plane", operator: "DoesNotExist" },
+      },
+      { op: "add", path: `/webhooks/${index}/matchConditions/-`, value: { name: "added", expression: "true" } },
+      { op: "add", path: "/webhooks/-", value: added },
+    ];
+    const contentType = "application/json-patch+json";
+    expect(await plane.request(CONFIGURATION, { method: "PATCH", contentType, body })).to.include({ status: 200 });
+    // The server takes the selector back, with the exclusion, and then pauses for 10 s.
+    await waitUntil(() => running?.replicas[0]?.getLog().includes("reverted another client's"), { what: "the server" });
+    const { code, err, rows } = await compare("        exceptions:", "        config: { runAsUser: 4711 }\n$&");
+    expect([code, err]).to.deep.equal([0, ""]);
+    expect(rows).to.match(/^file: ok: the registered plugins, rules and selectors match \S+$/);
+  });
+
+  it("only warns, like register, about a different timeout", async () => {
+    const { code, err, rows } = await compare("  secrets.example.com:", "$&\n    timeoutSeconds: 29");
+    expect(code, err).to.equal(0);
+    for (const text of [err, rows]) expect(text).to.match(/warning: .*timeoutSeconds: 29 in the file, but \d+ in the/);
+  });
+
+  it("makes register wait until the server has undone gatewright unregister, even during its pause", async () => {
+    // No controller observes the generations that both commands cause.
+    const path = "/apis/apps/v1/namespaces/gatewright-system/deployments/gatewright/status";
+    await plane.request(path, { method: "PATCH", body: { status: { observedGeneration: 100 } } });
+    expect((await run("unregister", "-c", "gatewright-0.yaml")).code).to.equal(0);
+    const { code, out, err } = await run("register", "-c", "gatewright-0.yaml");
+    expect(code, err).to.equal(0);
+    expect(out).to.include("secrets.example.com");
+    expect((await plane.request(CONFIGURATION)).text).to.match(/secrets\.example\.com\/r-/);
   });
 
   it("counts the denials and errors of the last hour by plugin", async () => {
