@@ -1,5 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
+import { request } from "node:https";
+import { text } from "node:stream/consumers";
 import { mock } from "node:test";
 import { connect } from "node:tls";
 import {
@@ -15,11 +17,13 @@ import { expectStandby, listApplyManagers, readStoredObjects, useStoredCluster }
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
+import { createReview } from "../../core/test/reviews.ts";
 import { fingerprints } from "../test/certificate-servers.ts";
 import { untilCurrent } from "../test/installation.ts";
 import { readRegistered, startTestRegistration, type TestRegistration } from "../test/registering.ts";
 import { readRecord } from "./configurations/record.ts";
-import { selfManagedCertificate } from "./index.ts";
+import type { LiveConfiguration } from "./configurations/webhook-configurations.ts";
+import { registerWebhooks, selfManagedCertificate } from "./index.ts";
 import {
   getMissingConversionWarning,
   listConvertedCrds,
@@ -182,4 +186,45 @@ describe("a registration in format 1", () => {
     expect(crds.map(({ metadata }) => metadata?.name)).to.deep.equal(["widgets.example.com"]);
     expect(crds.map(getMissingConversionWarning).join()).to.include("had no conversion webhook");
   });
+});
+
+describe("the record of a registration in format 1", () => {
+  const openCluster = useStoredCluster();
+  const configurations = readStoredObjects<LiveConfiguration>("format-1/webhook-configurations-record.json");
+  const [labelPath = "", checksPath = ""] = configurations.map(
+    ({ webhooks: stored }) => new URL(stored?.[0]?.clientConfig?.url ?? "").pathname,
+  );
+  const label = definePlugin({
+    name: "label",
+    config: { type: "object", additionalProperties: false, properties: { value: { type: "string" } } },
+    mutate: { on: hook.on, handle: ({ object }) => void (object.metadata.labels = { set: "yes" }) },
+  });
+  const deny = definePlugin({ name: "deny", validate: { on: hook.on, handle: (_, context) => context.deny("no") } });
+
+  /** Sends a review to a stored path of a version with other webhooks. Returns the status and the body. */
+  async function send(path: string, current: ServerOptions["webhooks"]): Promise<string> {
+    const cluster = openCluster([secret, ...readStoredObjects("format-1/installation.json"), ...configurations]);
+    const registration = registerWebhooks({ url: "https://127.0.0.1:18443", deployment: { namespace } });
+    const server = await startServer(cluster, { webhooks: current, registration });
+    try {
+      const review = createReview({ resource: { group: "", version: "v1", resource: "configmaps" } });
+      const headers = { "Content-Type": "application/json" };
+      const options = { method: "POST", headers, agent: false, rejectUnauthorized: false };
+      const [response] = await once(request(server.url + path, options).end(review), "response");
+      return `${response.statusCode} ${await text(response)}`;
+    } finally {
+      await server.close();
+    }
+  }
+
+  it("leads a call to a plugin that has moved", async () => {
+    expect(await send(checksPath, { "moved.example.com": { plugins: [deny()] } })).to.match(/^200 .*"allowed":false/);
+  });
+
+  for (const [value, expected] of Object.entries({ stored: /^200 .*"patch"/, changed: /^500 .*GW_VERSION_MISMATCH/ })) {
+    it(`recognizes a mutator's ${value} options`, async () => {
+      const narrowed = { plugins: [label({ value })], objectSelector: { matchLabels: { app: "web" } } };
+      expect(await send(labelPath, { "label.example.com": narrowed })).to.match(expected);
+    });
+  }
 });
