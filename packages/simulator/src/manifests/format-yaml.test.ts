@@ -21,6 +21,12 @@ describe("formatYaml(data)", () => {
     );
   });
 
+  it("quotes and escapes what Go would read as a number, a line break or indentation", () => {
+    expect(formatYaml(["0X1F", "0_b1", "1e_3", "a\u0085b\u007f", "\ta\n"])).to.equal(
+      '- "0X1F"\n- "0_b1"\n- "1e_3"\n- "a\\u0085b\\u007f"\n- "\\ta\\n"\n',
+    );
+  });
+
   it("writes no unnecessary quotes and no aliases, and keeps line breaks", () => {
     const limits = { cpu: "100m", memory: "256Mi" };
     expect(formatYaml({ limits, requests: limits, text: "a: 1\nb: 2\n" })).to.equal(
