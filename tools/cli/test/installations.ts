@@ -49,6 +49,8 @@ export const plainInstallation: Installation = {
   shutdownSeconds: 40,
   issuerRef: undefined,
   webhookNames: "pods.example.com",
+  pluginNames: "run-as-nonroot",
+  skipsOwnNamespace: true,
   isSelfRegistering: true,
   usesCluster: true,
   permissions: [],

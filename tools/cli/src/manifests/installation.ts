@@ -74,8 +74,12 @@ export interface Installation
   readonly shutdownSeconds: number;
   /** cert-manager's issuer of the server's certificate. Undefined for certificates without cert-manager. */
   readonly issuerRef: Readonly<Record<string, string>> | undefined;
-  /** Names of the webhooks, separated by `|` for use in a PromQL regular expression. */
+  /** The keys of `webhooks`, separated by `|` for use in a PromQL regular expression. */
   readonly webhookNames: string;
+  /** Names of the plugins that review requests, in the same format. */
+  readonly pluginNames: string;
+  /** Whether any webhook skips the requests in the server's namespace. */
+  readonly skipsOwnNamespace: boolean;
   /** Whether the server registers its webhooks itself. */
   readonly isSelfRegistering: boolean;
   /** Whether the server calls the API server. */

@@ -5,7 +5,7 @@ import type { Installation } from "../installation.ts";
 import { createManifests } from "../manifests.ts";
 import { createHelpersTemplate, createModuleHelpersTemplate } from "./helpers-template.ts";
 import { createNotesTemplate } from "./notes-template.ts";
-import { createObjectsTemplate, PLACEHOLDERS } from "./objects-template.ts";
+import { createObjectsTemplate, createPlaceholders } from "./objects-template.ts";
 import { createValuesFile, createValuesSchema } from "./values.ts";
 import { createValuesTemplate } from "./values-template.ts";
 
@@ -21,15 +21,16 @@ const CONFIG_FILE = "gatewright.yaml";
 export function createHelmChart(heading: string, installation: Installation, policies: readonly string[] = []): Files {
   const { name, namespace, fixedNamespace, configText } = installation;
   const hasConfig = configText !== undefined;
+  const placeholders = createPlaceholders(installation);
   const objects = createManifests({
     ...installation,
-    ...PLACEHOLDERS,
+    ...placeholders,
     // A configuration module is baked into the image, so its webhook names are fixed and need no placeholder.
     ...(!hasConfig && { webhookNames: installation.webhookNames }),
     // The template fills the ConfigMap from the chart's values.
     ...(hasConfig && { configText: "" }),
     namespacedRules: installation.namespacedRules.map((rules) =>
-      rules.namespace === namespace ? { ...rules, namespace: PLACEHOLDERS.namespace } : rules,
+      rules.namespace === namespace ? { ...rules, namespace: placeholders.namespace } : rules,
     ),
   });
   const objectsByFile = assignFileNames(objects);
@@ -48,7 +49,7 @@ export function createHelmChart(heading: string, installation: Installation, pol
         : createModuleHelpersTemplate(name, fixedNamespace),
     ],
     ["templates/_values.tpl", createValuesTemplate(name)],
-    ["templates/objects.yaml", createObjectsTemplate(name, paths)],
+    ["templates/objects.yaml", createObjectsTemplate(installation, placeholders, paths)],
     ["templates/NOTES.txt", createNotesTemplate(installation)],
   ]);
 }

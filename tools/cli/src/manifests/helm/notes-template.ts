@@ -1,13 +1,6 @@
 import type { Installation } from "../installation.ts";
 import { getPodSecurityLevel } from "../objects/namespace.ts";
 
-// Only warn, because `helm template` and `helm lint` also use this namespace unless they're given another one.
-const DEFAULT_NAMESPACE_WARNING = `{{- if eq .Release.Namespace "default" }}
-
-WARNING: The server is in the namespace "default". Its webhooks skip their own namespace unless you've disabled that
-exclusion, so nothing in "default" is reviewed. Uninstall the release, and install it with --namespace in a dedicated one.
-{{- end }}`;
-
 /** Returns the file `templates/NOTES.txt` of the Helm chart, which Helm prints after an installation. */
 export function createNotesTemplate({
   name,
@@ -43,5 +36,5 @@ Before \`helm uninstall\`, unregister them:
 
     kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=${level}`,
   ];
-  return `${parts.join("\n\n")}\n${DEFAULT_NAMESPACE_WARNING}\n`;
+  return `${parts.join("\n\n")}\n`;
 }

@@ -7,14 +7,18 @@ export function createMonitoringQueries({
   name,
   namespace,
   webhookNames,
-}: Pick<Installation, "name" | "namespace" | "webhookNames">) {
+  pluginNames,
+}: Pick<Installation, "name" | "namespace" | "webhookNames" | "pluginNames">) {
   // The Prometheus operator sets `job` to the name of the Service, which is only unique in its namespace.
   const job = `namespace="${namespace}",job="${name}"`;
   // Metrics of kube-state-metrics.
   const deployment = `namespace="${namespace}",deployment="${name}"`;
+  // A webhook that is split off is named like `rules.a.example.com` or `rules-2.a.example.com`, and can be split again.
+  // Match all such names, because a chart can't tell how its `config` value will be split.
+  const webhooks = `((${pluginNames})(-[0-9]+)?[.])*(${webhookNames})`;
   // The API server's metrics for failed calls, with either failurePolicy. Excludes denials (error type `no_error`) and
   // plugin errors (code 500).
-  const callFailures = `__name__=~"apiserver_admission_webhook_(rejection|fail_open)_count",name=~"${webhookNames}",error_type!="no_error",rejection_code!="500"`;
+  const callFailures = `__name__=~"apiserver_admission_webhook_(rejection|fail_open)_count",name=~"${webhooks}",error_type!="no_error",rejection_code!="500"`;
   return {
     registered: `sum(gatewright_registration_current{${job}})`,
     reachable: `min(gatewright_registration_reachable{${job}})`,

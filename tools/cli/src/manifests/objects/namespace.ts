@@ -2,6 +2,14 @@ import type { ObjectToWrite } from "@gatewright/core";
 import type { Installation } from "../installation.ts";
 import { clusterScopedMetadata, namespacedMetadata } from "./metadata.ts";
 
+// Tells Argo CD, Flux and Helm to keep the Namespace, because deleting it deletes whatever else has been put there.
+const KEEP_ANNOTATIONS = {
+  "argocd.argoproj.io/compare-options": "IgnoreExtraneous",
+  "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
+  "helm.sh/resource-policy": "keep",
+  "kustomize.toolkit.fluxcd.io/prune": "disabled",
+};
+
 /** Returns the strictest Pod Security level that allows the server's Pods. */
 export function getPodSecurityLevel({ hostNetwork }: Pick<Installation, "hostNetwork">): string {
   return hostNetwork ? "privileged" : "restricted";
@@ -16,7 +24,7 @@ export function createNamespace(installation: Installation) {
   return {
     apiVersion: "v1",
     kind: "Namespace",
-    metadata: { name, labels: { ...labels, ...Object.fromEntries(podSecurityLabels) } },
+    metadata: { name, labels: { ...labels, ...Object.fromEntries(podSecurityLabels) }, annotations: KEEP_ANNOTATIONS },
   };
 }
 

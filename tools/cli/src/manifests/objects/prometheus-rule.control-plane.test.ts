@@ -173,6 +173,19 @@ describe("the PrometheusRule, tested with promtool", () => {
       ]),
     ));
 
+  it("fires CallsFail for a webhook that was split off, but not for another server's subdomain", () => {
+    const failing = (prefix: string, fires: boolean) => ({
+      name: "CallsFail",
+      samples: { [`apiserver_admission_webhook_fail_open_count{name="${prefix}.pods.example.com"}`]: "0+1x180" },
+      fires,
+    });
+    return assertAlerts([
+      failing("run-as-nonroot", true),
+      failing("run-as-nonroot-2.run-as-nonroot", true),
+      failing("other", false),
+    ]);
+  });
+
   it("fires ReplicasMissing for a stalled rollout, although all wanted replicas are available", () => {
     const rollout = (wanted: number, updated: string, unavailable: string, fires: boolean) => ({
       name: "ReplicasMissing",
