@@ -78,7 +78,7 @@ export function findCommands(markdown: string): { command: string; isInline: boo
   const lines = findSnippets("", markdown)
     .filter(({ language }) => !["ts", "json"].includes(language))
     .flatMap(({ code }) => code.replaceAll(LINE_CONTINUATION, " ").split("\n"))
-    .map((line) => line.replace(COMMAND_PREFIX, ""));
+    .map((line) => line.replace(COMMAND_PREFIX, "").replace(/ &&$/, ""));
   const prose = markdown.replaceAll(/^ *```[^]*?^ *```/gm, "");
   const inlineCode = [...prose.matchAll(/`([^`]+)`/g)].map(([, span = ""]) => span);
   const normalize = (text: string) => text.replaceAll(/\s+/g, " ").trim();

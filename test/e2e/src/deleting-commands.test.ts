@@ -122,17 +122,6 @@ describe("the documented commands that delete objects", () => {
     await waitUntil(async () => (await attempt()) === "configmap/app");
   });
 
-  it("can uninstall the server without its namespace", async () => {
-    const manifests = await generate("gatewright", 1);
-    await apply(manifests);
-    await writeFile(join(plane.dir, "guest.yaml"), manifests);
-    const [selector] = /--selector '!pod-security[^']*'/.exec(await readFile("docs/deploying.md", "utf8")) ?? [];
-    expect(selector).to.be.a("string");
-    await shell(`cat guest.yaml | kubectl delete -f - ${selector}`);
-    expect(await list("-f guest.yaml --ignore-not-found")).to.deep.equal(["namespace/gatewright-system"]);
-    expect(await shell("kubectl get namespace gatewright-system")).to.include("Active");
-  });
-
   it("leave a team's Namespace and objects as they were, and remove what the server left there", async () => {
     const labels = { "istio-injection": "enabled", "pod-security.kubernetes.io/enforce": "privileged" };
     await apply(JSON.stringify({ apiVersion: "v1", kind: "Namespace", metadata: { name: "platform", labels } }));
@@ -188,7 +177,10 @@ describe("the documented commands that delete objects", () => {
       await proxy.close();
     }
 
-    await shell("kubectl delete -f hook-manifests.yaml");
+    await shell(`kubectl create secret generic hook-issued --namespace platform
+      kubectl label secret hook-issued --namespace platform controller.cert-manager.io/fao=true`);
+    const uninstall = await findBlock("docs/deploying.md", "unused:0");
+    await shell(uninstall.replace(/^.* unregister\n.* manifests .*/, "cat hook-manifests.yaml |"));
     const cleanUp = await findBlock("docs/deploying.md", "delete secrets");
     await shell(cleanUp.replace(/^name=.*/, "name=hook namespace=platform"));
     expect(await readState()).to.include("gatewright-name.platform");

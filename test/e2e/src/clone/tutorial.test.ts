@@ -101,10 +101,11 @@ describe("docs/tutorial.md", () => {
     const image = join(root, "image");
     let main: string;
     await reader.follow(6, async (commands) => {
-      for (const line of commands.match(/.+\n/g) ?? []) {
+      // Keep the lines of a pipe or of an && list together, except for `register`, which needs Pods.
+      for (const line of commands.replace(/ &&\n +(?=.* register$)/m, "\n").split(/(?<![&|])\n/)) {
         if (line.startsWith("docker build")) main = await buildImage(reader.project, image, reader.sh);
         else if (line.startsWith("npx --no-install gatewright register")) await startImage(image, main);
-        else if (!line.startsWith("docker push")) await reader.sh(line);
+        else if (!line.startsWith("docker push")) await reader.sh(`${line}\n`);
       }
     });
   });

@@ -35,9 +35,10 @@ export function manifestsCommand(terminal: Terminal): Command {
     )
     .action((options: ManifestsOptions) => writeManifests(terminal, options));
   addExamples(command, [
+    ["gatewright manifests -c gatewright.yaml > webhook.yaml", "its header says how to install it"],
     [
       "gatewright manifests -c gatewright.yaml | kubectl apply --server-side --force-conflicts -f -",
-      "install or update the server",
+      "upgrade an installed server",
     ],
     ["gatewright manifests -c gatewright.yaml | kubectl diff --server-side -f -", "show the changes"],
     ["gatewright manifests -c gatewright.yaml -o kustomize --output-dir base", "a base for overlays"],

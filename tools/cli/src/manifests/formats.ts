@@ -14,6 +14,13 @@ export type Format = "yaml" | "kustomize" | "helm";
 /** The file of each format that starts with the plan's heading. */
 export const HEADING_FILES = { yaml: "manifests.yaml", kustomize: "kustomization.yaml", helm: "overview.txt" };
 
+/** For an administrator who only gets the file. A test keeps the commands equal to those of docs/deploying.md. */
+const KUBECTL_NOTE = `For a first installation, save this as webhook.yaml. If any of its objects exist, this lists them and applies nothing:
+  existing=$(kubectl get -f webhook.yaml --ignore-not-found --no-headers --show-kind -L app.kubernetes.io/name) &&
+  ! printf %s "$existing" | grep -v '^namespace/.* gatewright$' &&
+  kubectl apply --server-side --force-conflicts -f webhook.yaml
+To upgrade, run only the last line. To uninstall, follow docs/deploying.md#5-uninstall, which keeps the namespace.`;
+
 /**
  * Returns instructions for creating the namespace if a format leaves it out, because it may be somebody else's. That's
  * the case for any name but the default, and for a kustomize base, whose overlay can rename it.
@@ -45,8 +52,9 @@ export async function render(
   { installation, heading: planHeading }: Omit<Plan, "warnings">,
 ): Promise<Files> {
   const namespaceNote = describeOmittedNamespace(format, installation);
-  // Put the note after the heading's first paragraph, ahead of the long overview.
-  const heading = namespaceNote === undefined ? planHeading : planHeading.replace("\n\n", `\n\n${namespaceNote}\n\n`);
+  const notes = [namespaceNote, format === "yaml" ? KUBECTL_NOTE : undefined].filter((note) => note !== undefined);
+  // Put the notes after the heading's first paragraph, ahead of the long overview.
+  const heading = planHeading.replace("\n\n", () => ["", ...notes, ""].join("\n\n"));
   const createObjects = (settings: Installation) =>
     createManifests(settings).filter(({ kind }) => kind !== "Namespace" || namespaceNote === undefined);
   switch (format) {

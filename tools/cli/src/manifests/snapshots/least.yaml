@@ -4,6 +4,12 @@
 # The Pods start when these objects exist in the namespace gatewright-system: Secret webhook-certificate.
 # Any address can call the webhooks. To restrict this, set deployment.networkPolicy.apiServer.
 #
+# For a first installation, save this as webhook.yaml. If any of its objects exist, this lists them and applies nothing:
+#   existing=$(kubectl get -f webhook.yaml --ignore-not-found --no-headers --show-kind -L app.kubernetes.io/name) &&
+#   ! printf %s "$existing" | grep -v '^namespace/.* gatewright$' &&
+#   kubectl apply --server-side --force-conflicts -f webhook.yaml
+# To upgrade, run only the last line. To uninstall, follow docs/deploying.md#5-uninstall, which keeps the namespace.
+#
 # Intercepted requests (with failurePolicy Fail, a webhook rejects them while the server is down):
 #   mutating webhook pods.example.com, failurePolicy Fail, 10 s: run-as-nonroot
 #     CREATE: v1/pods
@@ -30,6 +36,11 @@ metadata:
     pod-security.kubernetes.io/enforce: restricted
     pod-security.kubernetes.io/audit: restricted
     pod-security.kubernetes.io/warn: restricted
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
 ---
 apiVersion: v1
 kind: ResourceQuota
