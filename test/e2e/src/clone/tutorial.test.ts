@@ -102,7 +102,7 @@ describe("docs/tutorial.md", () => {
     let main: string;
     await reader.follow(6, async (commands) => {
       // Keep the lines of a pipe or of an && list together, except for `register`, which needs Pods.
-      for (const line of commands.replace(/ &&\n +(?=.* register$)/m, "\n").split(/(?<![&|])\n/)) {
+      for (const line of commands.replace(/ &&\n +(?=npx .* register$)/m, "\n").split(/(?<![&|])\n/)) {
         if (line.startsWith("docker build")) main = await buildImage(reader.project, image, reader.sh);
         else if (line.startsWith("npx --no-install gatewright register")) await startImage(image, main);
         else if (!line.startsWith("docker push")) await reader.sh(`${line}\n`);
