@@ -17,5 +17,5 @@ export {
   certificatePolicyRules,
   registrationPolicyRules,
 } from "./rbac.ts";
-export { registerWebhooks } from "./registration/register-webhooks.ts";
 export type { RegisterWebhooksOptions } from "./registration/registration-settings.ts";
+export { registerWebhooks } from "./replica/register-webhooks.ts";

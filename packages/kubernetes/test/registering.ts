@@ -13,8 +13,8 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { Registry } from "@prometheus-io/client";
 import { CONFIGURATIONS } from "../src/configurations/webhook-configurations.ts";
 import type { RegisterWebhooksOptions } from "../src/registration/registration-settings.ts";
-import { startRegistration } from "../src/registration/run-registration.ts";
 import type { LiveConfigurations } from "../src/registration/write-configurations.ts";
+import { startRegistration } from "../src/replica/run-registration.ts";
 import { endpoint } from "./endpoints.ts";
 
 const AS_KUBECTL_EDIT = { fieldManager: "kubectl-edit" };

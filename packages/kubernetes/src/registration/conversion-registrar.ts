@@ -16,8 +16,8 @@ import {
   writeConversion,
 } from "./conversion-webhooks.ts";
 import { createRolloutCheck, getDeployment } from "./deployment.ts";
+import { getReplicaError } from "./own-pod.ts";
 import type { Registrar, RegistrationTask } from "./registrar.ts";
-import { getReplicaError } from "./replica.ts";
 
 /** Why a conversion webhook isn't registered, or doesn't work. */
 interface Problem {

@@ -7,8 +7,8 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { AS_TEST, createInstalledCluster, NAMESPACE, scale, setRolloutStatus } from "../../test/installation.ts";
 import { createRolloutCheck, isRollingOut, waitForOtherReplica } from "./deployment.ts";
+import { getPodName } from "./own-pod.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
-import { getPodName } from "./replica.ts";
 
 function deployment(replicas: number, status: object, metadata: object = {}): KubernetesObject {
   return {

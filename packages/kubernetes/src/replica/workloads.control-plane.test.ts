@@ -5,8 +5,8 @@ import { after, afterEach, before, beforeEach, describe, it } from "mocha";
 import { issueCertificate, startTestRegistration, type TestRegistration } from "../../test/registering.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
 import { RBAC_GROUP, registrationPolicyRules } from "../rbac.ts";
-import { DEPLOYMENTS, waitForOtherReplica } from "./deployment.ts";
-import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration-settings.ts";
+import { DEPLOYMENTS, waitForOtherReplica } from "../registration/deployment.ts";
+import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "../registration/registration-settings.ts";
 
 const USER = "server";
 

@@ -1,5 +1,5 @@
 import type { RegistrationProvider } from "@gatewright/core";
-import type { RegisterWebhooksOptions } from "./registration-settings.ts";
+import type { RegisterWebhooksOptions } from "../registration/registration-settings.ts";
 
 /**
  * Registers the server's webhooks once all replicas are ready, reverts drift, and unregisters them on uninstall. Only

@@ -14,7 +14,7 @@ import {
   untilRegistered,
 } from "../../test/registering.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
-import { removeConfigurations } from "./write-configurations.ts";
+import { removeConfigurations } from "../registration/write-configurations.ts";
 
 const PATH = "/apis/admissionregistration.k8s.io/v1";
 /** Longer than a cache counts as current without its watch. */

@@ -13,7 +13,7 @@ import {
 } from "../../test/installation.ts";
 import { edit, issueCertificate, readRegistered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS } from "../configurations/webhook-configurations.ts";
-import { DEPLOYMENTS, setUnregistered } from "./deployment.ts";
+import { DEPLOYMENTS, setUnregistered } from "../registration/deployment.ts";
 
 describe("startRegistration(options, context): unregistration", () => {
   const servers = useServers();

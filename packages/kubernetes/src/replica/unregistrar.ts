@@ -3,11 +3,12 @@ import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
 import type { RegistrationContext } from "@gatewright/core/config";
 import { blocksInOwnNamespace } from "../configurations/exclusions.ts";
-import { CONVERSIONS_REMAIN_WARNING } from "./conversion-webhooks.ts";
-import { DEPLOYMENTS, getDeployment, getRolloutStatus } from "./deployment.ts";
-import type { RegistrationSettings } from "./registration-settings.ts";
-import { SERVICES } from "./service.ts";
-import { removeConfigurations } from "./write-configurations.ts";
+import { CONVERSIONS_REMAIN_WARNING } from "../registration/conversion-webhooks.ts";
+import { DEPLOYMENTS, getDeployment, getRolloutStatus } from "../registration/deployment.ts";
+import type { Unregistration } from "../registration/registrar.ts";
+import type { RegistrationSettings } from "../registration/registration-settings.ts";
+import { SERVICES } from "../registration/service.ts";
+import { removeConfigurations } from "../registration/write-configurations.ts";
 
 /** Time between two reads of a Deployment that may be about to be replaced. */
 const REPLACEMENT_POLL_MS = 250;
@@ -21,7 +22,7 @@ interface UnregistrarOptions extends Pick<RegistrationContext, "log" | "endpoint
  * Deletes the webhook configurations when the server is uninstalled, but not when its Service or Deployment is only
  * replaced. Every replica does this, because an uninstall can take away the Lease and its permissions at any moment.
  */
-export class Unregistrar {
+export class Unregistrar implements Unregistration {
   readonly #task: UnregistrarOptions;
   readonly #caches: Cache[] = [];
   readonly #listeners: (() => void)[] = [];
@@ -62,7 +63,6 @@ export class Unregistrar {
     await this.#unregistering;
   }
 
-  /** Returns which deletion counts as an uninstall, for as long as the webhooks must not be registered again. */
   getDeletion(): string | undefined {
     const { endpoints, settings } = this.#task;
     // Don't wait for the Deployment: this server's token is about to stop working, even if the account is recreated.
@@ -75,12 +75,10 @@ export class Unregistrar {
     return isDeadlock || this.#isDeploymentLeaving() ? `Service ${this.#missingService} was deleted` : undefined;
   }
 
-  /** Calls `listener` before each attempt to delete the configurations. */
   onUnregister(listener: () => void): void {
     this.#listeners.push(listener);
   }
 
-  /** Deletes the webhook configurations. */
   async unregister(reason: string): Promise<void> {
     const { connection, settings, log } = this.#task;
     for (const listener of this.#listeners) listener();

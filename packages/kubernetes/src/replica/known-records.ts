@@ -2,8 +2,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { RegistrationRecord } from "@gatewright/core/config";
 import { getIdPrefix, identifyRecord, readRecord } from "../configurations/record.ts";
 import { belongsToInstallation, type LiveConfiguration, PHASES } from "../configurations/webhook-configurations.ts";
-import type { RegistrationTask } from "./registrar.ts";
-import { listExisting, readConfigurations } from "./write-configurations.ts";
+import type { RegistrationTask } from "../registration/registrar.ts";
+import { listExisting, readConfigurations } from "../registration/write-configurations.ts";
 
 /** Anybody can send an unknown ID, so that causes at most one read in this time. */
 const READ_INTERVAL_MS = 1_000;

@@ -1,8 +1,8 @@
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
 import { isMissingPermission } from "../client/errors.ts";
-import { NOT_ENFORCED_YET } from "./first-installation.ts";
-import { getReachabilityAdvice } from "./reachability.ts";
-import type { RegistrationResult, RegistrationTask } from "./registrar.ts";
+import { NOT_ENFORCED_YET } from "../registration/first-installation.ts";
+import { getReachabilityAdvice } from "../registration/reachability.ts";
+import type { RegistrationResult, RegistrationTask } from "../registration/registrar.ts";
 
 type Failure = Extract<RegistrationResult, { state: "unreachable" | "failed" }>;
 

@@ -9,16 +9,21 @@ import { findOutageWarnings } from "../configurations/check-not-enforced.ts";
 import { findUnservedVersions } from "../configurations/find-unserved-versions.ts";
 import { CONFIGURATIONS, type LiveConfiguration } from "../configurations/webhook-configurations.ts";
 import { getLeaseName } from "../names.ts";
+import { addOwnCa, findServiceNameError, findUntrustingWebhooks } from "../registration/ca-bundle.ts";
+import { createValidityCheck } from "../registration/check-validity.ts";
+import { ConversionRegistrar } from "../registration/conversion-registrar.ts";
+import { getDeployment, isRollingOut, waitForOtherReplica } from "../registration/deployment.ts";
+import { checkWorkload, getControllerName, getPodName, getReplicaError } from "../registration/own-pod.ts";
+import { createReachabilityEndpoint, watchReachability } from "../registration/reachability.ts";
+import {
+  DEFAULT_TIMINGS,
+  Registrar,
+  type RegistrationResult,
+  type RegistrationTask,
+} from "../registration/registrar.ts";
+import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "../registration/registration-settings.ts";
 import { createSyncLoop, sleep } from "../wait.ts";
-import { addOwnCa, findServiceNameError, findUntrustingWebhooks } from "./ca-bundle.ts";
-import { createValidityCheck } from "./check-validity.ts";
-import { ConversionRegistrar } from "./conversion-registrar.ts";
-import { getDeployment, isRollingOut, waitForOtherReplica } from "./deployment.ts";
 import { KnownRecords } from "./known-records.ts";
-import { createReachabilityEndpoint, watchReachability } from "./reachability.ts";
-import { DEFAULT_TIMINGS, Registrar, type RegistrationResult, type RegistrationTask } from "./registrar.ts";
-import { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration-settings.ts";
-import { checkWorkload, getControllerName, getPodName, getReplicaError } from "./replica.ts";
 import { createResultLog, isFailure } from "./result-log.ts";
 import { Unregistrar } from "./unregistrar.ts";
 

@@ -10,8 +10,8 @@ import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { createAuthority } from "../../../core/test/test-authority.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
+import type { RegisterWebhooksOptions } from "../registration/registration-settings.ts";
 import { registerWebhooks } from "./register-webhooks.ts";
-import type { RegisterWebhooksOptions } from "./registration-settings.ts";
 
 const CONFIGURATION = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
 
