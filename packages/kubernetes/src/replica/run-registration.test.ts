@@ -1,4 +1,4 @@
-import type { KubernetesObject, WebhookEndpoint } from "@gatewright/core";
+import type { KubernetesObject } from "@gatewright/core";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -6,7 +6,6 @@ import { endpoint, pods } from "../../test/endpoints.ts";
 import {
   AS_TEST,
   createInstalledCluster,
-  editConfiguration,
   getTimeout,
   isRegistered,
   NAMESPACE,
