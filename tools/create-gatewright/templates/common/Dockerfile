@@ -4,10 +4,10 @@ COPY . .
 # Keep only importable files and three whole directories, so that stray keys and kubeconfigs stay out of the image.
 RUN find . -type f ! -path './plugins/*' ! -path './src/*' ! -path './vendor/*' \
   ! -name '*.[jt]s' ! -name '*.[cm][jt]s' ! -name '*.json' ! -name '*.wasm' ! -name '*.node' -delete
-# Credentials are often JSON, so keep such a file only if npm needs it, or the code has a path with its name.
+# Credentials are often JSON, so keep such a file only if npm needs it, or the code names it.
 RUN find . -type f -name '*.json' ! -path './plugins/*' ! -path './src/*' ! -path './vendor/*' \
   ! -name 'package*.json' ! -name npm-shrinkwrap.json \
-  ! -exec sh -c 'grep -rqF --include="*[jt]s" --include=package.json "/${1##*/}" .' sh {} \; -delete
+  ! -exec sh -c 'grep -rqF --include="*[jt]s" -- "${1##*/}" .' sh {} \; -delete
 RUN npm ci --omit=dev
 
 FROM gcr.io/distroless/nodejs24-debian13:nonroot
