@@ -129,8 +129,8 @@ describe("a registration in format 1", () => {
     const after = await readRegistered(cluster);
     for (const phase of ["mutate", "validate"] as const) {
       const { id } = readRecord(after[phase] as KubernetesObject) ?? expect.fail("there is no record");
-      const webhooks = JSON.parse(JSON.stringify(after[phase]?.webhooks).replaceAll(`/r-${id}`, ""));
-      expect(webhooks).to.deep.equal(before[phase]?.webhooks);
+      const plain = JSON.parse(JSON.stringify(after[phase]?.webhooks).replaceAll(`/r-${id}`, ""));
+      expect(plain).to.deep.equal(before[phase]?.webhooks);
       expect(after[phase]?.metadata?.ownerReferences).to.deep.equal(before[phase]?.metadata?.ownerReferences);
     }
     const write = apply.mock.calls.find((call) => call.arguments[1].kind === "ValidatingWebhookConfiguration");
@@ -204,7 +204,10 @@ describe("the record of a registration in format 1", () => {
   /** Sends a review to a stored path of a version with other webhooks. Returns the status and the body. */
   async function send(path: string, current: ServerOptions["webhooks"]): Promise<string> {
     const cluster = openCluster([secret, ...readStoredObjects("format-1/installation.json"), ...configurations]);
-    const registration = registerWebhooks({ url: "https://127.0.0.1:18443", deployment: { namespace } });
+    const registration = registerWebhooks({
+      url: "https://127.0.0.1:18443",
+      deployment: { name: "gatewright", namespace },
+    });
     const server = await startServer(cluster, { webhooks: current, registration });
     try {
       const review = createReview({ resource: { group: "", version: "v1", resource: "configmaps" } });

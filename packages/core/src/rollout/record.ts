@@ -82,8 +82,9 @@ function formatOptions({ config, enforcement, exceptions }: LoadedPlugin): strin
     if (typeof value === "bigint") return String(value);
     if (!isRecord(value)) return value;
     if (isPlain(value)) return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-    // A Standard Schema can return instances of any class, even with cycles.
-    return value instanceof Map || value instanceof Set ? [...value] : String(value);
+    // A Standard Schema can return instances of any class. Others than these may have cycles, or state that changes.
+    if (value instanceof RegExp) return String(value);
+    return value instanceof Map || value instanceof Set ? [...value] : null;
   });
 }
 

@@ -19,9 +19,11 @@ function mayFail({ from, to }: Rollout): boolean {
   );
   const added = after.filter((b) => !before.some((a) => a.plugin === b.plugin && a.options === b.options));
   return before.some(({ plugin }) => {
-    const [old = [], next = []] = [before, after].map((listings) => listings.filter((it) => it.plugin === plugin));
+    const [old = [], next = []] = [before, after].map((listings) =>
+      listings.filter((other) => other.plugin === plugin),
+    );
     const differs = (field: "options" | "selector") =>
-      String(old.map((it) => it[field]).sort()) !== String(next.map((it) => it[field]).sort());
+      new Set([old, next].map((listings) => String(listings.map((one) => String(one[field])).sort()))).size > 1;
     const hasMoved = old.some((a) => next.some((b) => a.options === b.options && a.selector !== b.selector));
     // Any new listing may be the replacement for one that is gone.
     const successors = next.length < old.length ? [...next, ...added] : next;
@@ -43,7 +45,7 @@ describe("a rollout in which old and new replicas get the calls of the old webho
         const [oldLabels, newLabels] = [before.map(toLabel), after.map(toLabel)];
         for (const { runs, hasFailed } of results) {
           const labels = runs.map(toLabel);
-          const context = `${JSON.stringify(request)} ran [${labels}]`;
+          const context = `${JSON.stringify(request)} ran [${labels.join()}]`;
           if (isSeamless) expect(hasFailed, context).to.equal(false);
           if (!hasFailed) {
             expect(runs.map(toName), context).to.include.members(keepShared(before.map(toName), after.map(toName)));

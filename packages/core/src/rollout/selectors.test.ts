@@ -23,7 +23,7 @@ describe("covers(wide, narrow) and selectOtherNamespaces(a, b)", () => {
     const property = fc.property(anySelectors, anySelectors, (a, b) => {
       expect(covers(a, a)).to.equal(true);
       if (covers(a, b)) expect(select(a)).to.include.members(select(b));
-      if (selectOtherNamespaces(a, b)) expect(select(a).filter((it) => select(b).includes(it))).to.deep.equal([]);
+      if (selectOtherNamespaces(a, b)) expect(select(a).filter((one) => select(b).includes(one))).to.deep.equal([]);
     });
     fc.assert(property, { seed: 155, numRuns: 2_000 });
   });
