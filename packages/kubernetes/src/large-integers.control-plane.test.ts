@@ -3,7 +3,7 @@ import type { AnyCluster } from "@gatewright/core/cluster";
 import { createPipeline } from "@gatewright/core/review";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { reconcile } from "@gatewright/testing";
-import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { type ControlPlane, startTestServer, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, beforeEach, describe, it } from "mocha";
 import { connectCluster } from "./client/connect-cluster.ts";
@@ -62,11 +62,15 @@ describe("integers beyond 2^53 that a plugin reads and writes, with a real API s
   });
 
   /** Defines a plugin that calls `handle` once for each Order with one of the names. */
-  function defineReconciler(names: string[], handle: (order: Order, cluster: AnyCluster) => Promise<unknown>) {
+  function defineReconciler(
+    names: string[],
+    handle: (order: Order, cluster: AnyCluster) => Promise<unknown>,
+    keep = (order: Order): unknown => order,
+  ) {
     const pending = new Set(names);
     return definePlugin({
       name: namespace,
-      reads: { [ORDERS]: { keep: (order: unknown) => order, namespaces: [namespace] } },
+      reads: { [ORDERS]: { keep: (order: unknown) => keep(order as Order), namespaces: [namespace] } },
       writes: { [ORDERS]: ["create", "update", "patch"] },
       reconcile: {
         resource: ORDERS,
@@ -80,7 +84,7 @@ describe("integers beyond 2^53 that a plugin reads and writes, with a real API s
     reconcile(defineReconciler(...args), { cluster: connection });
 
   it("updates copies of listed objects whose integers round to the same number", async () => {
-    const specs = { a: `"id":${A}`, b: `"id":${B}`, c: `"ids":[-${B},-${A},9223372036854775807,1e+21,"${C}]"]` };
+    const specs = { a: `"id":${A}`, b: `"id":${B}`, c: `"ids":[-${B},9223372036854775807,1e+21,"${C}]"]` };
     for (const [name, spec] of Object.entries(specs)) await store(name, `{${spec}}`);
     await run(Object.keys(specs), (order, cluster) => {
       const copy = clone(order);
@@ -92,8 +96,8 @@ describe("integers beyond 2^53 that a plugin reads and writes, with a real API s
 
   it("doesn't give a list item the integer of its removed neighbour, in an object from a watch", async () => {
     const plugin = defineReconciler(["a"], (order, cluster) => {
-      const { ids = [], items = [] } = clone(order.spec);
-      return cluster.update(ORDERS, { ...order, spec: { ids: ids.toReversed(), items: items.slice(1) } });
+      const { ids = [], items = [] } = order.spec;
+      return cluster.update(ORDERS, { ...order, spec: { ids, items: items.slice(1) } });
     });
     const webhooks = { "a.example.com": { plugins: [plugin] } };
     const pipeline = await createPipeline({ cluster: connection, leaderElection: { namespace }, webhooks });
@@ -102,10 +106,68 @@ describe("integers beyond 2^53 that a plugin reads and writes, with a real API s
       const spec = `{"ids":[${A},${B},${C}],"items":[{"id":${A}},{"id":${B}}]}`;
       await store("a", spec);
       await waitUntil(async () => (await getSpec("a")) !== spec, { what: "the update" });
-      expect(await getSpec("a")).to.equal(`{"ids":[${C},${B},${A}],"items":[{"id":${B}}]}`);
+      expect(await getSpec("a")).to.equal(`{"ids":[${A},${B},${C}],"items":[{"id":${B}}]}`);
     } finally {
       await pipeline.close();
     }
+  });
+
+  it("reads integers that round to the same number as equal, and writes them back exactly", async () => {
+    const spec = `{"id":${A},"ids":[${B},${C}]}`;
+    await store("a", spec);
+    await run(["a"], async (order, cluster) => {
+      expect(order.spec).to.deep.equal(JSON.parse(spec));
+      const metadata = { ...order.metadata, finalizers: ["example.com/a"] };
+      const updated = (await cluster.update(ORDERS, { ...order, metadata })) as Order;
+      await cluster.create(ORDERS, toOrder("b", updated.spec));
+    });
+    expect([await getSpec("a"), await getSpec("b")]).to.deep.equal([spec, spec]);
+  });
+
+  it("rejects such integers in a list that the handler or the function in reads has changed", async () => {
+    await store("a", `{"ids":[${A},${B}]}`);
+    const errors: unknown[] = [];
+    const create = (cluster: AnyCluster, spec: Order["spec"]) =>
+      cluster.create(ORDERS, toOrder("b", spec)).catch((error: unknown) => errors.push(error));
+    await run(["a"], ({ spec }, cluster) => create(cluster, { ids: spec.ids?.slice(1) ?? [] }));
+    const removeFirst = (order: Order) => {
+      order.spec.ids?.shift();
+      return order;
+    };
+    await run(["a"], ({ spec }, cluster) => create(cluster, spec), removeFirst);
+    expect(errors).to.have.length(2);
+    for (const error of errors) expect(error).to.include({ status: 422 });
+  });
+
+  it("writes an integer of an admission request exactly, and never as one that the hook has read", async () => {
+    await store("a", `{"id":${A}}`);
+    let error: unknown;
+    const plugin = definePlugin({
+      name: "records",
+      reads: { [ORDERS]: { cache: false } },
+      writes: { [ORDERS]: ["create"] },
+      validate: {
+        on: { [ORDERS]: ["CREATE"] },
+        sideEffects: "NoneOnDryRun",
+        async handle({ name, object }, context) {
+          if (name !== "request") return;
+          const cluster = context.cluster as AnyCluster;
+          const { spec } = object as Order;
+          await cluster.create(ORDERS, toOrder("before", { ...spec }));
+          await cluster.get(ORDERS, "a", { namespace });
+          error = await cluster.create(ORDERS, toOrder("after", { ...spec })).catch((caught: unknown) => caught);
+        },
+      },
+    });
+    const webhooks = { "a.example.com": { plugins: [plugin()] } };
+    const server = await startTestServer(plane, { webhooks });
+    try {
+      await store("request", `{"id":${B}}`);
+    } finally {
+      await server.close();
+    }
+    expect(await getSpec("before")).to.equal(`{"id":${B}}`);
+    expect(error).to.include({ status: 422 });
   });
 
   it("copies integers from a get, a write's result and an earlier call to other objects", async () => {

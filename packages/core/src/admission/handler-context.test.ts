@@ -17,7 +17,8 @@ function setUp() {
   const plugin = fields as unknown as LoadedPlugin;
   const timeoutAt = performance.now() + 5_000;
   const created = createContext(plugin, hook, podRequest({ uid: "u1" }), timeoutAt, {
-    callAfterEnd: (_plugin, method) => void lateCalls.push(method),
+    deadline: timeoutAt,
+    observer: { callAfterEnd: (_plugin, method) => void lateCalls.push(method) },
   });
   return { ...created, log, lateCalls, plugin, timeoutAt };
 }
@@ -25,7 +26,7 @@ function setUp() {
 const expectInvalid = (call: () => void, message: RegExp) =>
   expect(call).to.throw(GatewrightError, message).with.property("code", "GW_INVALID_ARGUMENT");
 
-describe("createContext(plugin, hook, request, timeoutAt, observer)", () => {
+describe("createContext(plugin, hook, request, timeoutAt, scope)", () => {
   it("exposes the plugin's config and state, and a logger with the review's uid", () => {
     const { context, log, plugin } = setUp();
     expect(context.config).to.equal(plugin.config);

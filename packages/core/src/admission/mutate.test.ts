@@ -39,7 +39,7 @@ async function run(
   // Far enough away that only a plugin's own timeout can expire.
   const deadline = performance.now() + 60_000;
   const { observer } = createRecordingObserver();
-  const results = await mutate(await loadPlugins(entries), request, { deadline, observer }, new Map());
+  const results = await mutate(await loadPlugins(entries), request, { deadline, observer });
   expect(request).to.deep.equal(before);
   const patch = results.flatMap((result) => (isApplied(result.plugin, "mutate") ? result.changes : []));
   return { results, patch, request };
@@ -54,7 +54,7 @@ const setLabel =
     object.metadata.labels[key] = value;
   };
 
-describe("mutate(plugins, request, scope, digits)", () => {
+describe("mutate(plugins, request, scope)", () => {
   it("runs mutators one after another, each with the changes of the previous ones", async () => {
     const seen: string[] = [];
     const step =

@@ -21,8 +21,9 @@ export async function runHandler(
   plugin: LoadedPlugin,
   phase: Phase,
   request: AdmissionRequest,
-  { deadline, observer, scheduler }: ReviewScope,
+  scope: ReviewScope,
 ): Promise<PluginResult> {
+  const { deadline, observer, scheduler } = scope;
   const turn = scheduler?.waitForTurn();
   if (turn !== undefined) await turn;
 
@@ -31,7 +32,7 @@ export async function runHandler(
   const timeoutMs = Math.max(0, Math.min(plugin.timeoutMs, deadline - startedAt));
   const timeoutAt = startedAt + timeoutMs;
   const hook = plugin[phase] as LoadedHook;
-  const { context, findings, throwIfMisused, end } = createContext(plugin, hook, request, timeoutAt, observer);
+  const { context, findings, throwIfMisused, end } = createContext(plugin, hook, request, timeoutAt, scope);
   const { aroundHandler } = observer;
   const callHook = (hookContext: ReviewContext) =>
     hook.handle === undefined

@@ -295,7 +295,7 @@ export interface HandlerScope {
    */
   readonly confirmsDeletion?: boolean;
   /** The exact digits of the large integers that the handler gets or reads, for its writes. */
-  readonly readDigits?: Set<IntegerDigits>;
+  readonly readDigits?: Set<IntegerDigits> | undefined;
 }
 
 /** Creates `context.cluster` for one call of a handler. @internal */

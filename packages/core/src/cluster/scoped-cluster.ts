@@ -1,7 +1,8 @@
 import { ClusterError, GatewrightError } from "../errors.ts";
 import { clone } from "../json/clone.ts";
 import type { IntegerDigits } from "../json/exact-integers.ts";
-import { attachDigits, copyWithDigits, getDigits, IntegerHistory } from "../json/stored-integers.ts";
+import { deepFreeze } from "../json/freeze.ts";
+import { copyWithDigits, getDigits, IntegerHistory } from "../json/stored-integers.ts";
 import { parseLabelSelector } from "../k8s/label-selector.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { stripSubresource } from "../k8s/resource.ts";
@@ -102,7 +103,7 @@ class ScopedCluster {
     this.#shared = shared;
     this.#scope = scope;
     this.#readDigits = scope.readDigits;
-    scope.readDigits?.forEach((digits) => shared.integers.record(digits));
+    if (shared.access.writes.size > 0) scope.readDigits?.forEach((digits) => shared.integers.record(digits));
   }
 
   readonly get = (resource: string, name: string | undefined, { namespace }: NamespaceOption = {}) => {
@@ -335,12 +336,12 @@ class ScopedCluster {
   }
 
   #toResult(stored: KubernetesObject): KubernetesObject {
-    const result = toFrozenObject(stored);
     const digits = getDigits(stored);
-    if (digits === undefined) return result;
-    attachDigits(result, digits);
+    if (digits === undefined) return toFrozenObject(stored);
     this.#recordDigits(digits);
-    return result;
+    // Freeze it in place, because a copy would lose the digits.
+    delete stored.metadata?.managedFields;
+    return deepFreeze(stored);
   }
 
   #getActiveBackend(verb: string): ClusterBackend {

@@ -24,6 +24,5 @@ export { createTransform } from "../cluster/keep.ts";
 export type { Reflector, ReflectorOptions } from "../cluster/reflector.ts";
 export { type ClusterBackend, createScopedCluster } from "../cluster/scoped-cluster.ts";
 export { createStore, type OnObjectChanged, type Store } from "../cluster/store.ts";
-export { parseJson as parseJsonWithDigits } from "../json/exact-integers.ts";
 export { attachDigits, copyWithDigits } from "../json/stored-integers.ts";
 export { type HeldLease, type HoldLeaseOptions, runWithLease } from "../reconcile/leader-election.ts";

@@ -36,6 +36,17 @@ function* findIntegers(text: string): Generator<{ integer: string; index: number
   }
 }
 
+/** Replaces the long integers of a valid JSON text, except for those inside of strings. */
+export function replaceIntegers(text: string, replace: (integer: string) => string): string {
+  let replaced = "";
+  let copiedUpTo = 0;
+  for (const { integer, index } of findIntegers(text)) {
+    replaced += `${text.slice(copiedUpTo, index)}${replace(integer)}`;
+    copiedUpTo = index + integer.length;
+  }
+  return replaced + text.slice(copiedUpTo);
+}
+
 /** Counts the large integers of a valid JSON text whose digits `parseJson` would keep, so not `1e21`. */
 export function countWrittenIntegers(text: string): number {
   let count = 0;
@@ -46,7 +57,6 @@ export function countWrittenIntegers(text: string): number {
 /**
  * Parses JSON like `JSON.parse`, and also returns the exact digits of large integers, which JavaScript rounds. This
  * takes several times as long as `JSON.parse`. The text must already be known to be valid JSON.
- * @internal
  */
 export function parseJson(text: string): { value: unknown; digits: IntegerDigits } {
   const integers = new Set<string>();
@@ -64,13 +74,7 @@ export function parseJson(text: string): { value: unknown; digits: IntegerDigits
       doublesByInteger.set(String(integer), lastDouble);
     }
   }
-  let roundedText = "";
-  let copiedUpTo = 0;
-  for (const { integer, index } of findIntegers(text)) {
-    roundedText += `${text.slice(copiedUpTo, index)}${doublesByInteger.get(integer) ?? integer}`;
-    copiedUpTo = index + integer.length;
-  }
-  roundedText += text.slice(copiedUpTo);
+  const roundedText = replaceIntegers(text, (integer) => String(doublesByInteger.get(integer) ?? integer));
   const digits = new Map([...doublesByInteger].map(([integer, number]) => [String(number), integer]));
   return { value: JSON.parse(roundedText), digits };
 }

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { IntegerHistory } from "./stored-integers.ts";
+import { copyWithDigits, IntegerHistory } from "./stored-integers.ts";
 
 describe("IntegerHistory", () => {
   const ROUNDED = "9007199254740992";
@@ -10,7 +10,9 @@ describe("IntegerHistory", () => {
     const history = new IntegerHistory();
     history.record(first);
     history.record(second);
-    expect(() => history.find(ROUNDED, [])).to.throw(RangeError);
+    expect(() => copyWithDigits([Number(ROUNDED)], (rounded) => history.find(rounded, []))).to.throw(
+      "several integers",
+    );
     expect(history.find(ROUNDED, [first])).to.equal(ROUNDED);
   });
 

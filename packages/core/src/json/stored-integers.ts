@@ -1,6 +1,7 @@
 /** Carries the exact digits of large integers from the objects that the API server sent to those that it gets back. */
+import { ClusterError } from "../errors.ts";
 import { copyShallow } from "./clone.ts";
-import { type IntegerDigits, isLargeInteger, isRawJSON, rawJSON } from "./exact-integers.ts";
+import { type IntegerDigits, isLargeInteger, isRawJSON, rawJSON, replaceIntegers } from "./exact-integers.ts";
 import { type Container, isContainer } from "./values.ts";
 
 /** Limits the memory for each plugin to about 2 MB, because users choose the integers. */
@@ -9,44 +10,86 @@ const MAX_REMEMBERED = 16_384;
 /** Stands for the digits of a number that several integers were rounded to. */
 const AMBIGUOUS = "";
 
-/** Kept beside the objects, so that plugins get ordinary data. */
-const digitsByContainer = new WeakMap<object, IntegerDigits>();
+/** The digits of a container's own members, and those of its whole object. Kept apart, so that plugins get plain data. */
+const records = new WeakMap<object, { readonly byKey: Map<string, string>; readonly byValue: IntegerDigits }>();
 
 /**
- * Records the digits for a value, and for each object or array in it that has a large integer. Those keep their digits
- * when they become part of another object. Avoids recursion, because API servers accept a nesting depth of 10,000.
+ * Records the digits of the large integers in the objects of a response, without changing the objects.
  *
- * @returns the digits of the integers that the value contains, or undefined if there are none
+ * @param parsed - the result of `JSON.parse(text)`
+ * @param getObjects - returns the Kubernetes objects in a response
  * @internal
  */
-export function attachDigits(value: unknown, digits: IntegerDigits): IntegerDigits | undefined {
-  const contained = new Map<string, string>();
-  // `containers` is a work queue: the loop also visits the entries that are pushed below.
-  const containers: object[] = [[value]];
-  for (const container of containers) {
-    for (const member of Object.values(container) as unknown[]) {
-      if (isContainer(member)) containers.push(member);
-      const exact = isLargeInteger(member) ? digits.get(String(member)) : undefined;
-      if (exact === undefined) continue;
-      contained.set(String(member), exact);
-      digitsByContainer.set(container, contained);
-    }
+export function attachDigits(parsed: unknown, text: string, getObjects: (response: unknown) => unknown[]): void {
+  const quoted = getObjects(JSON.parse(replaceIntegers(text, (integer) => `"${integer}"`)));
+  for (const [index, object] of getObjects(parsed).entries()) {
+    recordDigits(object, quoted[index], (source, key) => (typeof source[key] === "string" ? source[key] : undefined));
   }
-  if (contained.size === 0) return undefined;
-  if (isContainer(value)) digitsByContainer.set(value, contained);
-  return contained;
+}
+
+/**
+ * Records the digits for a clone of `original`, which was made from an object with `digits`.
+ *
+ * @returns the digits of the integers that the clone contains, or undefined if there are none
+ */
+export function transferDigits(copy: unknown, original: unknown, digits: IntegerDigits): IntegerDigits | undefined {
+  return recordDigits(copy, original, (source, key) => findOwnDigits(source, key) ?? digits.get(String(source[key])));
+}
+
+/** Walks two values of the same shape. Avoids recursion, because API servers accept a nesting depth of 10,000. */
+function recordDigits(
+  value: unknown,
+  twin: unknown,
+  findDigits: (source: Container, key: string) => string | undefined,
+): IntegerDigits | undefined {
+  const byValue = new Map<string, string>();
+  // `pairs` is a work queue: the loop also visits the entries that are pushed below.
+  const pairs: [Container, Container][] = [[{ value }, { value: twin }]];
+  for (const [container, source] of pairs) {
+    const byKey = new Map<string, string>();
+    for (const [key, member] of Object.entries(container)) {
+      if (isContainer(member)) pairs.push([member, source[key] as Container]);
+      const exact = isLargeInteger(member) ? findDigits(source, key) : undefined;
+      if (exact === undefined) continue;
+      byKey.set(key, exact);
+      addDigits(byValue, String(member), exact);
+    }
+    if (byKey.size > 0) records.set(container, { byKey, byValue });
+  }
+  if (byValue.size === 0) return undefined;
+  if (isContainer(value) && !records.has(value)) records.set(value, { byKey: new Map(), byValue });
+  return byValue;
+}
+
+/** Adds an integer as the last entry, which is ambiguous if another integer rounds to the same number. */
+function addDigits(digits: Map<string, string>, rounded: string, exact: string): void {
+  const earlier = digits.get(rounded) ?? exact;
+  digits.delete(rounded);
+  digits.set(rounded, earlier === exact ? exact : AMBIGUOUS);
+}
+
+/** Trusts the key only in a frozen container. In any other, an item may have moved to its neighbour's position. */
+function findOwnDigits(container: Container, key: string): string | undefined {
+  const record = records.get(container);
+  const exact = Object.isFrozen(container) ? record?.byKey.get(key) : undefined;
+  return Number(exact) === container[key] ? exact : record?.byValue.get(String(container[key]));
 }
 
 /** Returns the digits that `attachDigits` has recorded for an object. */
 export function getDigits(object: object): IntegerDigits | undefined {
-  return digitsByContainer.get(object);
+  return records.get(object)?.byValue;
+}
+
+/** Returns whether several of the integers round to the same number. */
+export function isAmbiguous(digits: IntegerDigits): boolean {
+  return [...digits.values()].includes(AMBIGUOUS);
 }
 
 /**
- * Returns a deep copy for which `JSON.stringify` writes the exact digits of large integers. Digits follow the value and
- * never its position, so removing an item from a list doesn't give its integer to the next one.
+ * Returns a deep copy for which `JSON.stringify` writes the exact digits of large integers.
  *
  * @param findDigits - looks up an integer that was copied out of its object. Without digits, a number stays as it is
+ * @throws ClusterError with status 422 if a number can stand for several integers
  * @internal
  */
 export function copyWithDigits<T>(value: T, findDigits?: (rounded: string) => string | undefined): T {
@@ -55,7 +98,13 @@ export function copyWithDigits<T>(value: T, findDigits?: (rounded: string) => st
   for (const [key, member] of Object.entries(copy)) {
     if (isContainer(member)) copy[key] = copyWithDigits(member, findDigits);
     if (!isLargeInteger(member)) continue;
-    const exact = getDigits(value)?.get(String(member)) ?? findDigits?.(String(member));
+    const exact = findOwnDigits(value, key) ?? findDigits?.(String(member));
+    if (exact === AMBIGUOUS) {
+      const message =
+        `${member} can stand for several integers that JavaScript rounds to it: ` +
+        "write the object or array that a plugin has read from the cluster without copying it";
+      throw new ClusterError(message, { status: 422, reason: "Invalid" });
+    }
     if (exact !== undefined) copy[key] = rawJSON(exact);
   }
   return copy as T;
@@ -69,29 +118,20 @@ export class IntegerHistory {
   record(digits: IntegerDigits): void {
     if (this.#recorded.has(digits)) return;
     this.#recorded.add(digits);
-    for (const [rounded, exact] of digits) {
-      const earlier = this.#digits.get(rounded) ?? exact;
-      this.#digits.delete(rounded);
-      this.#digits.set(rounded, earlier === exact ? exact : AMBIGUOUS);
-    }
+    for (const [rounded, exact] of digits) addDigits(this.#digits, rounded, exact);
     if (this.#digits.size <= MAX_REMEMBERED) return;
     // Drop many at once, because finding a Map's first key gets slower with each deletion.
     for (const rounded of [...this.#digits.keys()].slice(0, -MAX_REMEMBERED / 2)) this.#digits.delete(rounded);
   }
 
   /**
-   * Returns the digits of a rounded integer, or undefined for a number that the plugin has computed itself.
+   * Looks up a number for `copyWithDigits`. Returns undefined for one that the plugin has computed itself.
    *
    * @param current - the digits of what the running handler has read, which take precedence
-   * @throws RangeError if the number can stand for several integers
    */
   find(rounded: string, current: Iterable<IntegerDigits>): string | undefined {
     const candidates = new Set([...current].flatMap((digits) => digits.get(rounded) ?? []));
     const [exact = this.#digits.get(rounded)] = candidates;
-    if (candidates.size <= 1 && exact !== AMBIGUOUS) return exact;
-    throw new RangeError(
-      `the plugin has read several integers that JavaScript rounds to ${rounded}: ` +
-        "write the object or array that contains the right one without copying it",
-    );
+    return candidates.size > 1 ? AMBIGUOUS : exact;
   }
 }

@@ -4,7 +4,7 @@ import type { Dispatcher } from "undici";
 import type { ConnectionPools, RequestClass } from "./connection-pools.ts";
 import type { CredentialProvider, Credentials } from "./credentials.ts";
 import { toClusterError, toUnreachableError } from "./errors.ts";
-import { parseObject } from "./parse-objects.ts";
+import { parseObjects } from "./parse-objects.ts";
 import { readText } from "./response-body.ts";
 import { abortable, type Deadline } from "./timeouts.ts";
 
@@ -106,7 +106,7 @@ export async function requestJson(
   client: HttpClient,
   request: ApiRequest,
   { signal, endsAt }: Deadline,
-  read: BodyReader = async (body) => parseObject(await readText(body)),
+  read: BodyReader = async (body) => parseObjects(await readText(body)),
 ): Promise<unknown> {
   const apiCall = client.describe(request);
   const mapReadErrors = async <T>(reading: Promise<T>): Promise<T> => {
