@@ -39,13 +39,13 @@ const HOOKS = {
   mutator: { phase: "mutate", sideEffects: "None" },
   guard: { phase: "validate", sideEffects: "NoneOnDryRun" },
   validator: { phase: "validate", sideEffects: "None" },
-  "other-validator": { phase: "validate", sideEffects: "None" },
 } as const;
 
 export interface Listing {
   plugin: keyof typeof HOOKS;
   options: number;
-  version: string;
+  /** The API version of each hook. */
+  versions: string[];
   isEnforced: boolean;
 }
 
@@ -55,17 +55,20 @@ export interface Webhook {
   listings: Listing[];
 }
 
-/** One execution of an enforced plugin. */
-export type Run = Pick<Listing, "plugin" | "options">;
+/** One execution of an enforced plugin's hook. */
+export type Run = Pick<Listing, "plugin" | "options"> & { hook: number };
 
 const anySelector = fc.constantFrom(...(Object.keys(SELECTORS) as Webhook["selector"][]));
 const anyVersion = fc.constantFrom("v1", "v1", "v1", "v2", "*");
-const anyListing = fc.record({
-  plugin: fc.constantFrom(...(Object.keys(HOOKS) as Listing["plugin"][])),
-  options: fc.nat(2),
-  version: anyVersion,
-  isEnforced: fc.constantFrom(true, true, true, true, false),
-});
+const anyListing = fc
+  .record({
+    plugin: fc.constantFrom(...(Object.keys(HOOKS) as Listing["plugin"][])),
+    options: fc.nat(2),
+    versions: fc.oneof({ arbitrary: fc.tuple(anyVersion), weight: 3 }, fc.tuple(anyVersion, anyVersion)),
+    isEnforced: fc.constantFrom(true, true, true, true, false),
+  })
+  // A plugin has the same hooks wherever it has the same options.
+  .map((listing) => ({ ...listing, options: listing.options + 3 * listing.versions.length }));
 
 interface Edit {
   readonly kind: keyof typeof EDITS;
@@ -82,7 +85,7 @@ const without = <T>(items: T[], item: T): T[] => items.splice(items.indexOf(item
 const EDITS = {
   "change the options": ({ listing, options }) => (listing.options = options),
   "change the selector": ({ one }, { selector }) => (one.selector = selector),
-  "change the version": ({ listing }, edit) => (listing.version = edit.listing.version),
+  "change the version": ({ listing }, edit) => listing.versions.splice(-1, 1, ...edit.listing.versions.slice(-1)),
   "change the enforcement": ({ listing }) => (listing.isEnforced = !listing.isEnforced),
   "add a listing": ({ one, options }, { listing }) => one.listings.push({ ...listing, options }),
   "copy a listing": ({ other, listing }) => other.listings.push({ ...listing }),
@@ -90,6 +93,9 @@ const EDITS = {
   "move a listing": ({ one, other, listing }) => other.listings.push(...without(one.listings, listing)),
   "move a listing to a new webhook": ({ all, one, listing, name }, { selector }) =>
     all.push({ name, selector, listings: without(one.listings, listing) }),
+  "change all options": ({ all, options }) => {
+    for (const listing of all.flatMap(({ listings }) => listings)) listing.options += 10 * options;
+  },
   "reorder the listings": ({ one }) => one.listings.reverse(),
   "remove a webhook": ({ all, one }) => without(all, one),
   "rename a webhook": ({ one, name }) => (one.name = name),
@@ -161,7 +167,8 @@ function toValid(webhooks: Webhook[]): Webhook[] {
 export function listEnforced(webhooks: readonly Webhook[], request: Request): Run[] {
   return webhooks
     .filter(({ selector }) => SELECTORS[selector][1](request))
-    .flatMap(({ listings }) => listings.filter(({ isEnforced }) => isEnforced));
+    .flatMap(({ listings }) => listings.filter(({ isEnforced }) => isEnforced))
+    .flatMap(({ plugin, options, versions }) => versions.map((_, hook) => ({ plugin, options, hook })));
 }
 
 /** The runs of the current review. */
@@ -175,14 +182,17 @@ const CONFIG = {
 
 const factories = new Map<string, (config: object) => Plugin>();
 
-function createPlugin({ plugin: name, options, version, isEnforced }: Listing): Plugin {
+function createPlugin({ plugin: name, options, versions, isEnforced }: Listing): Plugin {
   const { phase, sideEffects } = HOOKS[name];
-  const handle = (_: unknown, { config }: { config: Listing }) => {
-    if (config.isEnforced) runs.push({ plugin: name, options: config.options });
-  };
-  const hook = { on: { [`example.com/${version}/widgets`]: ["CREATE"] }, sideEffects, handle };
-  const key = `${name} ${version}`;
-  if (!factories.has(key)) factories.set(key, definePlugin({ name, config: CONFIG, [phase]: hook } as never));
+  const hooks = versions.map((version, hook) => ({
+    on: { [`example.com/${version}/widgets`]: ["CREATE"] },
+    sideEffects,
+    handle(_: unknown, { config }: { config: Listing }) {
+      if (config.isEnforced) runs.push({ plugin: name, options: config.options, hook });
+    },
+  }));
+  const key = `${name} ${versions.join()}`;
+  if (!factories.has(key)) factories.set(key, definePlugin({ name, config: CONFIG, [phase]: hooks } as never));
   return factories.get(key)?.({ options, isEnforced }) as Plugin;
 }
 

@@ -7,9 +7,6 @@ import { countRejection, type Route, RouteRunner, type RouteRunnerOptions } from
 
 const MAX_LOGGED_PATH_LENGTH = 256;
 
-/** The key in `ctx.state` for the ID that was removed from the path. */
-const RECORD_ID = "gatewrightRecordId";
-
 export interface HttpHandlerOptions extends RouteRunnerOptions {
   /** The routes of the webhooks and conversions by their URL paths. */
   routes: ReadonlyMap<string, Route>;
@@ -66,24 +63,16 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
       if (isDraining()) res.shouldKeepAlive = false;
     }
   });
-  app.use((ctx, next) => {
-    const { path } = ctx;
-    const id = routes.has(path) ? undefined : getRecordId(path);
-    if (id !== undefined) {
-      // Middleware gets the configured path, which it may compare.
-      ctx.path = toPlainPath(path);
-      ctx.state[RECORD_ID] = id;
-    }
-    return next();
-  });
   for (const handler of middleware) app.use(handler);
-  app.use((ctx, next) => {
-    const id: string | undefined = ctx.state[RECORD_ID];
-    // No record has a conversion, and its path needs no client certificate.
-    if (id === undefined || getRecordedRoute === undefined || routes.get(ctx.path)?.kind === "conversion")
-      return next();
-    return runner.run(ctx, getRecordedRoute(ctx.path, id));
-  });
+  const recordIds = new WeakMap<IncomingMessage, string>();
+  if (getRecordedRoute !== undefined) {
+    app.use((ctx, next) => {
+      const id = recordIds.get(ctx.req);
+      // No record has a conversion, and its path needs no client certificate.
+      if (id === undefined || routes.get(ctx.path)?.kind === "conversion") return next();
+      return runner.run(ctx, getRecordedRoute(ctx.path, id));
+    });
+  }
   app.use(koaMiddleware);
   app.use((ctx, next) => {
     const route = findFallback?.(ctx.path);
@@ -109,8 +98,17 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   return {
     koaMiddleware,
     nodeHandler(request, response, next) {
-      if (next === undefined || routes.has(getPath(request))) void handleWithKoa(request, response);
-      else next();
+      const path = getPath(request);
+      if (!routes.has(path)) {
+        if (next !== undefined) return next();
+        const id = getRecordId(path);
+        if (id !== undefined) {
+          // Change the URL before Koa reads it, so that middleware gets the configured path, which it may compare.
+          request.url = toPlainPath(path) + request.url?.slice(path.length);
+          recordIds.set(request, id);
+        }
+      }
+      void handleWithKoa(request, response);
     },
   };
 }

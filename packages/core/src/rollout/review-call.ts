@@ -35,21 +35,16 @@ export function createCallHandlers(record: RegistrationRecord, version: OwnVersi
 }
 
 function compareCalls({ phase, keyId, calls }: RegistrationRecord, { webhooks, secret }: OwnVersion): ComparedCall[] {
-  // If the secret has changed, take all options for unchanged. Otherwise, renewing a certificate could cause an outage.
-  const unknownOptions = keyId === getKeyId(secret) ? {} : { options: "" };
-  const list = (call: RecordedCall) => call.plugins.map((plugin) => ({ ...plugin, ...unknownOptions, call }));
+  const canCompareOptions = keyId === getKeyId(secret);
+  const list = (call: RecordedCall) => call.plugins.map((plugin) => ({ ...plugin, call }));
   const ownCalls = listOwnCalls(webhooks, phase, secret);
   const own = ownCalls.flatMap(({ webhook, call }) =>
-    list(call).map((listing, index) => {
-      const plugin = webhook.plugins[index] as LoadedPlugin;
-      const hasEffects = listing.isApplied && (phase === "mutate" || plugin.validate?.sideEffects !== "None");
-      return { ...listing, webhook, plugin, hasEffects };
-    }),
+    list(call).map((listing, index) => ({ ...listing, webhook, plugin: webhook.plugins[index] as LoadedPlugin })),
   );
   const registered = calls.flatMap(list);
   return calls.map((call) => {
     const findBy = (field: "name" | "path") => ownCalls.find((mine) => mine.call[field] === call[field])?.call;
-    return { phase, call, home: findBy("name") ?? findBy("path"), registered, own };
+    return { phase, call, home: findBy("name") ?? findBy("path"), registered, own, canCompareOptions };
   });
 }
 

@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
-import { anyRollout, listEnforced, type Rollout, type Run, rollOut } from "../../test/rollout-model.ts";
+import { anyRollout, listEnforced, type Rollout, type Run, rollOut, type Webhook } from "../../test/rollout-model.ts";
 
 const RUNS = { seed: 155, numRuns: Number(process.env["ROLLOUTS"] ?? 300) };
 
 const toName = ({ plugin }: Run) => plugin;
-const toLabel = ({ plugin, options }: Run) => `${plugin} ${options}`;
+const toLabel = ({ plugin, options, hook }: Run) => `${plugin} ${options}, hook ${hook}`;
 const count = (labels: readonly string[], label: string) => labels.filter((other) => other === label).length;
 const keepShared = (a: readonly string[], b: readonly string[]) => a.filter((label) => b.includes(label));
 
@@ -27,7 +27,7 @@ function mayFail({ from, to }: Rollout): boolean {
     const hasMoved = old.some((a) => next.some((b) => a.options === b.options && a.selector !== b.selector));
     // Any new listing may be the replacement for one that is gone.
     const successors = next.length < old.length ? [...next, ...added] : next;
-    const hasOtherVersion = old.some((a) => successors.some((b) => a.version !== b.version));
+    const hasOtherVersion = old.some((a) => successors.some((b) => new Set([...a.versions, ...b.versions]).size > 1));
     return hasOtherVersion || (differs("options") && (differs("selector") || hasMoved));
   });
 }
@@ -51,7 +51,10 @@ describe("a rollout in which old and new replicas get the calls of the old webho
             expect(runs.map(toName), context).to.include.members(keepShared(before.map(toName), after.map(toName)));
             expect(labels, context).to.include.members(keepShared(oldLabels, newLabels));
           }
-          for (const label of labels.filter((text) => /^(mutator|guard) /.test(text))) {
+          for (const label of labels.filter((text) => text.startsWith("mutator "))) {
+            expect([...oldLabels, ...newLabels], context).to.include(label);
+          }
+          for (const label of labels.filter((text) => text.startsWith("guard "))) {
             const limit = Math.max(count(oldLabels, label), count(newLabels, label));
             expect(count(labels, label), `${context}: ${label}`).to.be.at.most(limit);
           }
@@ -61,17 +64,32 @@ describe("a rollout in which old and new replicas get the calls of the old webho
     await fc.assert(property, RUNS);
   });
 
-  it("skips no plugin if the certificate's key has changed, so that options can't be compared", async () => {
+  it("skips no plugin with another key, and no listing in a simple change", async () => {
     const property = fc.asyncProperty(anyRollout, async (rollout) => {
+      const isSimple = rollout.edits.length === 1 && /rename|reorder|change the selector/.test(String(rollout.edits));
+      const format = isSimple ? toLabel : toName;
       for (const [request, results] of await rollOut(rollout, "another secret")) {
-        const [before = [], after = []] = [rollout.from, rollout.to].map((webhooks) =>
-          listEnforced(webhooks, request).map(toName),
-        );
+        const [before, after] = [listEnforced(rollout.from, request), listEnforced(rollout.to, request)];
+        const shared = keepShared(before.map(format), after.map(format));
         for (const { runs } of results.filter(({ hasFailed }) => !hasFailed)) {
-          expect(runs.map(toName), JSON.stringify(request)).to.include.members(keepShared(before, after));
+          expect(runs.map(format), JSON.stringify(request)).to.include.members(shared);
         }
       }
     });
     await fc.assert(property, { ...RUNS, numRuns: RUNS.numRuns / 3 });
   });
+
+  for (const plugin of ["mutator", "guard", "validator"] as const) {
+    it(`runs both listings of a ${plugin} if their options change, and one of their webhooks is renamed`, async () => {
+      const listIn = (name: string, options: number): Webhook => ({
+        name,
+        selector: "all",
+        listings: [{ plugin, options, versions: ["v1"], isEnforced: true }],
+      });
+      const rollout = { from: [listIn("a", 1), listIn("b", 2)], to: [listIn("a", 11), listIn("c", 12)], edits: [] };
+      for (const { runs, hasFailed } of [...(await rollOut(rollout)).values()].flat()) {
+        expect([hasFailed, new Set(runs.map(({ options }) => options % 10))]).to.deep.equal([false, new Set([1, 2])]);
+      }
+    });
+  }
 });

@@ -5,27 +5,24 @@
  * 2. What's new in the call's own webhook runs too, but a plugin with effects only if its selectors cover the call's.
  * 3. A plugin fails if it needs another API version, or if it has effects and may not be meant for the request.
  *
- * The other calls for the same request can reach replicas of either version. `select-plugins.test.ts` has a model.
+ * A plugin has effects if it mutates, or declares side effects. The other calls for the same request can reach replicas
+ * of either version. `select-plugins.test.ts` checks these rules in a model of random rollouts.
  */
 import { isEqualData } from "../json/values.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { getAttributes, matchesAnyRule } from "../k8s/rule.ts";
+import { getAttributes, matchesAnyRule, matchesRule } from "../k8s/rule.ts";
 import type { Phase } from "../webhook/endpoint.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { findVersionMismatches, matchesInAnyVersion, toFailingPlugin } from "../webhook/version-mismatch.ts";
-import type { OwnCall, RecordedCall, RecordedPlugin } from "./record.ts";
-import { covers, selectOtherNamespaces } from "./selectors.ts";
-
-/** A plugin in one webhook of either version. */
-interface Listing extends RecordedPlugin {
-  readonly call: RecordedCall;
-}
-
-export interface OwnListing extends Listing, OwnCall {
-  readonly plugin: LoadedPlugin;
-  /** Whether the plugin changes the object, or anything else. */
-  readonly hasEffects: boolean;
-}
+import {
+  findPredecessors,
+  hasSameRules,
+  isSameEntry,
+  isSamePlugin,
+  type Listing,
+  type OwnListing,
+} from "./listings.ts";
+import type { RecordedCall } from "./record.ts";
+import { covers, isDisjoint } from "./selectors.ts";
 
 /** One call, and the listings of both versions in its phase. */
 export interface ComparedCall {
@@ -35,6 +32,11 @@ export interface ComparedCall {
   readonly home: RecordedCall | undefined;
   readonly registered: readonly Listing[];
   readonly own: readonly OwnListing[];
+  /**
+   * False if the two versions' hashes have different keys. A listing with effects then counts as unchanged, or renewing
+   * the certificate could cause an outage.
+   */
+  readonly canCompareOptions: boolean;
 }
 
 /** The plugins to run, in their configured order. `failures` are stand-ins that fail, for those that can't run. */
@@ -44,102 +46,140 @@ export interface Selected {
 }
 
 const UNCLEAR =
-  "both the plugin's options and its selectors have changed, so it may not be meant for this request: " +
+  "both the plugin's options or rules and its selectors have changed, so it may not be meant for this request: " +
   "finish the rollout, and check with gatewright status that the new webhooks are registered";
 
 export function selectPlugins(compared: ComparedCall, request: AdmissionRequest): Selected {
-  const { phase, call, home } = compared;
-  const registered = compared.registered.filter((listing) => mayReceive(listing, call, request));
-  const own = compared.own.filter((listing) => mayReceive(listing, call, request));
-  const matches = ({ rules }: Listing): boolean => matchesAnyRule(rules, request);
-  const toMismatches = (mine: OwnListing): OwnListing[] =>
-    findVersionMismatches([mine.plugin], phase, request).map((plugin) => ({ ...mine, plugin }));
-  const expected = registered.filter((listing) => listing.call === call && matches(listing));
-  const chosen = new Set<OwnListing>();
-  const failures: OwnListing[] = [];
+  return new Selection(compared, request).select();
+}
 
-  // Other calls can get the request in another API version.
-  const listSuccessors = (listing: Listing): OwnListing[] =>
-    findSuccessors(listing, filterSamePlugin(registered, listing), filterSamePlugin(own, listing), (mine) =>
-      listing.call === call ? matches(mine) : true,
-    );
-  // With other options, an effect must be meant for this request, and no other call may repeat it.
-  const isSafe = (mine: OwnListing, listing: Listing): boolean =>
-    !mine.hasEffects ||
-    mine.options === listing.options ||
-    (covers(mine.call, call) &&
-      registered.every((other) => other === listing || !listSuccessors(other).includes(mine)));
-  for (const listing of expected) {
-    for (const mine of listSuccessors(listing)) {
-      if (!matches(mine)) failures.push(...toMismatches(mine));
-      else if (isSafe(mine, listing)) chosen.add(mine);
-      else failures.push({ ...mine, plugin: toFailingPlugin(mine.plugin, phase, UNCLEAR) });
+class Selection {
+  readonly #compared: ComparedCall;
+  readonly #request: AdmissionRequest;
+  /** The listings that may be for the request. */
+  readonly #registered: readonly Listing[];
+  readonly #own: readonly OwnListing[];
+  readonly #predecessors: ReadonlyMap<OwnListing, Listing>;
+  readonly #chosen = new Set<OwnListing>();
+  readonly #failures: OwnListing[] = [];
+
+  constructor(compared: ComparedCall, request: AdmissionRequest) {
+    const attributes = getAttributes(request);
+    const wantsResource = ({ rules, call }: Listing): boolean =>
+      call.matchPolicy === "Exact"
+        ? matchesAnyRule(rules, { ...request, resource: request.requestResource ?? request.resource })
+        : rules.some((rule) => matchesInAnyVersion(rule, attributes));
+    const [registered, own] = [compared.registered.filter(wantsResource), compared.own.filter(wantsResource)];
+    // The API server ignores a `namespaceSelector` for cluster-scoped objects.
+    const overlap = (a: RecordedCall, b: RecordedCall, hasSameLabels = true): boolean =>
+      !(attributes.isNamespaced && isDisjoint(a.namespaceSelector, b.namespaceSelector)) &&
+      !(hasSameLabels && isDisjoint(a.objectSelector, b.objectSelector));
+    // An update can match one `objectSelector` with its old labels, and another with its new ones.
+    const { object, oldObject } = request;
+    const keepsLabels = !object || !oldObject || isEqualData(object.metadata?.labels, oldObject.metadata?.labels);
+    this.#compared = compared;
+    this.#request = request;
+    this.#registered = registered.filter(({ call }) => overlap(call, compared.call, keepsLabels));
+    this.#own = own.filter(({ call }) => overlap(call, compared.call, keepsLabels));
+    // Every call for the request must find the same pairs, so they don't depend on this one.
+    this.#predecessors = findPredecessors(registered, own, (a, b) => isSamePlugin(a, b) && overlap(a.call, b.call));
+  }
+
+  select(): Selected {
+    const expected = this.#registered.filter((old) => old.call === this.#compared.call && this.#matches(old));
+    for (const listing of expected) this.#addSuccessors(listing);
+    this.#addNew();
+    return { listings: this.#own.filter((mine) => this.#chosen.has(mine)), failures: this.#failures };
+  }
+
+  #addSuccessors(expected: Listing): void {
+    const own = this.#own.filter((mine) => isSamePlugin(mine, expected));
+    const available = own.filter((mine) => !this.#isLeftToOtherCall(mine, expected));
+    const successor = own.find((mine) => this.#predecessors.get(mine) === expected);
+    const isUnchanged = (mine: Listing): boolean => mine.options === expected.options;
+    // With the same options, a run does what an old replica would do. With covering selectors, what a new one will.
+    const isMeant = (mine: Listing): boolean => isUnchanged(mine) || covers(mine.call, expected.call);
+    for (const mine of own) if (!this.#hasEffects(mine) && isMeant(mine) && this.#matches(mine)) this.#chosen.add(mine);
+
+    const unchanged = [successor ?? [], available].flat().filter(isUnchanged);
+    const main = unchanged.find((mine) => this.#matches(mine)) ?? unchanged[0] ?? successor;
+    if (main === undefined) {
+      // The listing is gone, unless another one has taken over its requests.
+      for (const mine of available) this.#add(mine, { isSafe: false });
+    } else if (isMeant(main) || (this.#hasEffects(main) && !this.#compared.canCompareOptions)) {
+      this.#addParts(
+        expected,
+        available.filter((mine) => isSameEntry(mine, main)),
+      );
+    } else {
+      // The listing may also have been divided among several.
+      for (const mine of own) if (mine === main || !this.#predecessors.has(mine)) this.#add(mine, { isSafe: false });
     }
   }
 
-  const added = own.filter((mine) => mine.call === home && filterSamePlugin(expected, mine).length === 0);
-  // A plugin that another call expects hasn't been added, but moved here.
-  const isNew = (mine: Listing): boolean => filterSamePlugin(registered, mine).length === 0;
-  for (const mine of added.filter(matches)) {
-    const isCovering = covers(mine.call, call);
-    if (mine.hasEffects ? isNew(mine) && isCovering : isNew(mine) || isCovering) chosen.add(mine);
+  /** Adds the parts of one entry. It has several if its hooks are split by API version. */
+  #addParts(expected: Listing, parts: readonly OwnListing[]): void {
+    const attributes = getAttributes(this.#request);
+    const countRules = (listings: readonly Listing[]): number =>
+      listings.flatMap(({ rules }) => rules).filter((rule) => matchesRule(rule, attributes)).length;
+    // A part for another version is a new hook, unless fewer hooks than before get this request.
+    const hasLostHook = countRules(parts) < countRules([expected]);
+    const wasSplit = this.#registered.some((other) => isOtherPart(other, expected));
+    for (const mine of parts.filter((part) => hasLostHook || this.#matches(part))) {
+      // If the parts have changed, another call may run the same hook.
+      this.#add(mine, { isSafe: !(wasSplit && this.#hasSideEffects(mine) && !hasSameRules(mine, expected)) });
+    }
   }
-  // A new plugin for another API version may be the replacement for those that are gone.
-  if (chosen.size === 0) failures.push(...added.filter((mine) => isNew(mine) && !matches(mine)).flatMap(toMismatches));
-  return { listings: own.filter((mine) => chosen.has(mine)), failures };
+
+  /** Returns whether the API server surely also makes another call, which stands for this listing. */
+  #isLeftToOtherCall(mine: OwnListing, expected: Listing): boolean {
+    const other = this.#predecessors.get(mine);
+    if (other === undefined || other === expected) return false;
+    // A part that has changed may have gained the expected hooks.
+    if (isOtherPart(other, expected) && !hasSameRules(other, mine)) return false;
+    return covers(other.call, mine.call) || covers(other.call, expected.call);
+  }
+
+  #addNew(): void {
+    const { call, home } = this.#compared;
+    const mismatches: OwnListing[] = [];
+    for (const mine of this.#own.filter((listing) => listing.call === home)) {
+      // A plugin that any call expects hasn't been added, but moved.
+      const isNew = !this.#registered.some((old) => isSamePlugin(old, mine));
+      const isCovering = covers(mine.call, call);
+      if (!(this.#hasEffects(mine) ? isNew && isCovering : isNew || isCovering)) continue;
+      if (this.#matches(mine)) this.#chosen.add(mine);
+      else if (isNew) mismatches.push(mine);
+    }
+    // A new plugin for another API version may be the replacement for those that are gone.
+    if (this.#chosen.size === 0) for (const mine of mismatches) this.#add(mine, { isSafe: true });
+  }
+
+  /** @param options - `isSafe` is whether the listing's effects, if it has any, are known to be right */
+  #add(mine: OwnListing, { isSafe }: { isSafe: boolean }): void {
+    const { phase } = this.#compared;
+    if (!this.#matches(mine)) {
+      const mismatches = findVersionMismatches([mine.plugin], phase, this.#request);
+      this.#failures.push(...mismatches.map((plugin) => ({ ...mine, plugin })));
+    } else if (isSafe || !this.#hasEffects(mine)) this.#chosen.add(mine);
+    else this.#failures.push({ ...mine, plugin: toFailingPlugin(mine.plugin, phase, UNCLEAR) });
+  }
+
+  /** Returns whether a listing selects the request in the API version in which it was sent. */
+  #matches({ rules }: Listing): boolean {
+    return matchesAnyRule(rules, this.#request);
+  }
+
+  #hasEffects(mine: OwnListing): boolean {
+    return this.#hasSideEffects(mine) || (mine.isApplied && this.#compared.phase === "mutate");
+  }
+
+  #hasSideEffects({ isApplied, plugin }: OwnListing): boolean {
+    return isApplied && plugin[this.#compared.phase]?.sideEffects !== "None";
+  }
 }
 
-/** Returns whether a listing can be for a request of this call, perhaps in another API version. */
-function mayReceive({ rules, call: its }: Listing, call: RecordedCall, request: AdmissionRequest): boolean {
-  const attributes = getAttributes(request);
-  // The API server ignores a `namespaceSelector` for cluster-scoped objects.
-  if (attributes.isNamespaced && selectOtherNamespaces(its, call)) return false;
-  return its.matchPolicy === "Exact"
-    ? matchesAnyRule(rules, { ...request, resource: request.requestResource ?? request.resource })
-    : rules.some((rule) => matchesInAnyVersion(rule, attributes));
-}
-
-/** A plugin that only warns can't stand in for one that is enforced, so the two count as different plugins. */
-function filterSamePlugin<T extends Listing>(listings: readonly T[], { name, isApplied }: Listing): T[] {
-  return listings.filter((listing) => listing.name === name && listing.isApplied === isApplied);
-}
-
-/** Returns what has become of an expected listing. Both lists have only the listings of its plugin. */
-function findSuccessors(
-  expected: Listing,
-  registered: readonly Listing[],
-  own: readonly OwnListing[],
-  matches: (listing: Listing) => boolean,
-): OwnListing[] {
-  // Leave a listing to another call, if the API server surely makes that call too, and it's a better fit.
-  const candidates = own.filter((mine) => {
-    const callers = registered.filter(({ call }) => covers(call, mine.call) || covers(call, expected.call));
-    const isFree = (caller: Listing): boolean => !own.some(({ options }) => options === caller.options);
-    const claims = callers.filter((caller) => caller === expected || caller.options === mine.options || isFree(caller));
-    return findMostAlike(claims, mine) === expected;
-  });
-  // With the same options, one run does what an old replica would do.
-  const unchanged = candidates.filter(({ options }) => options === expected.options);
-  if (unchanged.length > 0) return [findMostAlike(prefer(unchanged, matches), expected)];
-  const covering = prefer(candidates, (mine) => covers(mine.call, expected.call));
-  const found = prefer(covering, matches);
-  // One call must not repeat an effect.
-  return found.some(({ hasEffects }) => hasEffects) ? [findMostAlike(found, expected)] : found;
-}
-
-/** Returns the items that pass a test, or all of them if none does. */
-function prefer<T>(items: T[], test: (item: T) => boolean): T[] {
-  return items.some(test) ? items.filter(test) : items;
-}
-
-/** Tells apart the listings of a plugin that is in several webhooks. `listings` must not be empty. */
-function findMostAlike<T extends Listing>(listings: readonly T[], to: Listing): T {
-  const getScore = ({ options, rules, call }: Listing): number => {
-    const [hasOptions, hasRules] = [options === to.options, isEqualData(rules, to.rules)];
-    const hasSelectors = covers(call, to.call) && covers(to.call, call);
-    // Each trait outweighs all those after it.
-    const traits = [hasOptions && hasRules, hasOptions, hasSelectors, call.name === to.call.name, hasRules];
-    return traits.reduce((score, trait) => 2 * score + Number(trait), 0);
-  };
-  return listings.reduce((best, listing) => (getScore(listing) > getScore(best) ? listing : best));
+/** Returns whether two registered listings look like different hooks of one entry. */
+function isOtherPart(a: Listing, b: Listing): boolean {
+  return isSamePlugin(a, b) && a.options === b.options && !hasSameRules(a, b);
 }

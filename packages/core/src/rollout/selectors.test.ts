@@ -2,7 +2,7 @@ import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
 import { matchesLabels } from "../k8s/label-selector.ts";
-import { covers, type Selectors, selectOtherNamespaces, toSelectors } from "./selectors.ts";
+import { covers, isDisjoint, type Selectors, toSelectors } from "./selectors.ts";
 
 const key = fc.constantFrom("team", "tier");
 const requirement = fc.oneof(
@@ -18,12 +18,13 @@ const namespaces = options("team").flatMap((team) => options("tier").map((tier) 
 const select = ({ namespaceSelector }: Selectors) =>
   namespaces.filter((labels) => matchesLabels(namespaceSelector, labels));
 
-describe("covers(wide, narrow) and selectOtherNamespaces(a, b)", () => {
+describe("covers(wide, narrow) and isDisjoint(a, b)", () => {
   it("are only true if that holds for every namespace", () => {
     const property = fc.property(anySelectors, anySelectors, (a, b) => {
       expect(covers(a, a)).to.equal(true);
       if (covers(a, b)) expect(select(a)).to.include.members(select(b));
-      if (selectOtherNamespaces(a, b)) expect(select(a).filter((one) => select(b).includes(one))).to.deep.equal([]);
+      if (isDisjoint(a.namespaceSelector, b.namespaceSelector))
+        expect(select(a).filter((one) => select(b).includes(one))).to.deep.equal([]);
     });
     fc.assert(property, { seed: 155, numRuns: 2_000 });
   });

@@ -33,12 +33,9 @@ export function covers(wide: Selectors, narrow: Selectors): boolean {
   );
 }
 
-/**
- * Returns whether no namespace can match both. An `objectSelector` proves nothing, because one request can match two of
- * them, with its old and its new object.
- */
-export function selectOtherNamespaces(a: Selectors, b: Selectors): boolean {
-  return a.namespaceSelector.some((one) => b.namespaceSelector.some((other) => implies(one, negate(other))));
+/** Returns whether surely no set of labels matches both selectors. */
+export function isDisjoint(a: readonly LabelRequirement[], b: readonly LabelRequirement[]): boolean {
+  return a.some((one) => b.some((other) => implies(one, negate(other))));
 }
 
 /** Returns whether all labels that satisfy `given` also satisfy `wanted`. */

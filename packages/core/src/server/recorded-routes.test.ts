@@ -55,7 +55,7 @@ describe("a call at a path with the ID of a record", () => {
       await getRecord({ [A]: { paths: { validate: "/old" }, plugins: [allow, deny] } }),
       { [A]: { plugins: [allow] }, [B]: { plugins: [deny] } },
       {
-        middleware: [(ctx: { path: string }, next: () => unknown) => (seen.push(ctx.path), next())],
+        middleware: [(ctx: { URL: URL }, next: () => unknown) => (seen.push(ctx.URL.pathname), next())],
         maxRequestBytes: 99_999,
       },
     );
@@ -96,6 +96,26 @@ describe("a call at a path with the ID of a record", () => {
     }
   });
 
+  it("reviews a Pod template with each listing that has taken over some of the Pods", async () => {
+    const forApps = (...values: string[]) =>
+      ({
+        plugins: [{ plugin: deny, podTemplates: "deny" }],
+        objectSelector: { matchExpressions: [{ key: "app", operator: "In", values }] },
+      }) as const;
+    const record = await getRecord({ [A]: forApps("db", "web") });
+    const { review } = await startWith(record, { [A]: forApps("db"), [B]: forApps("web") });
+    const response = await review(`/validate/${A}/${OLD}`, createReview(createWorkloadRequest("Deployment")));
+    expect(response.allowed).to.equal(false);
+  });
+
+  it("doesn't run a listing for other objects, unless an update changes the labels", async () => {
+    const forApp = (app: string) => ({ plugins: [deny], objectSelector: { matchLabels: { app } } });
+    const { review } = await startWith(await getRecord({ [A]: forApp("web") }), { [B]: forApp("db") });
+    const oldObject = { apiVersion: "v1", kind: "Pod", metadata: { name: "web", labels: { app: "db" } } };
+    const isAllowed = async (request: object) => (await review(`/validate/${A}/${OLD}`, createReview(request))).allowed;
+    expect([await isAllowed({}), await isAllowed({ operation: "UPDATE", oldObject })]).to.deep.equal([true, false]);
+  });
+
   it("fails if a mutator has other options and narrower selectors, but not if it has only one of them", async () => {
     const record = await getRecord({ [A]: { plugins: [setLabel({ value: "old" })] } }, "mutate");
     const send = async (value: string, selectors: object) => {
@@ -106,7 +126,9 @@ describe("a call at a path with the ID of a record", () => {
     expect((await send("new", {})).body).to.include('"patch"');
     const { status, log } = await send("new", skipping("a"));
     expect(status).to.equal(500);
-    expect(JSON.stringify(log.written())).to.include("both the plugin's options and its selectors have changed");
+    expect(JSON.stringify(log.written())).to.include(
+      "both the plugin's options or rules and its selectors have changed",
+    );
   });
 
   it("has hashes of options that nobody can compute without the certificate's key", async () => {
