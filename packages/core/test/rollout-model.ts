@@ -68,7 +68,10 @@ const anyListing = fc
     isEnforced: fc.constantFrom(true, true, true, true, false),
   })
   // A plugin has the same hooks wherever it has the same options.
-  .map((listing) => ({ ...listing, options: listing.options + 3 * listing.versions.length }));
+  .map((listing) => {
+    const hooks = listing.versions.reduce((code, version) => 4 * code + ["", "v1", "v2", "*"].indexOf(version), 0);
+    return { ...listing, options: listing.options + 1_000 * hooks };
+  });
 
 interface Edit {
   readonly kind: keyof typeof EDITS;
