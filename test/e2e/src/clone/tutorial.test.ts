@@ -118,6 +118,8 @@ describe("docs/tutorial.md", () => {
     const kubeconfig = join(root, "server.kubeconfig");
     await reader.sh(`cp "$KUBECONFIG" '${kubeconfig}'
       kubectl config set-context --kubeconfig '${kubeconfig}' --current --namespace databases-system`);
+    // The CRD names the Service, which a server outside the cluster replaces only with this label.
+    await reader.sh("kubectl label --overwrite crd databases.shop.example.com gatewright.dev/converted-by=gatewright");
     const local = {
       port: 0,
       cluster: { kubeconfig },
