@@ -28,7 +28,7 @@ export const plainInstallation: Installation = {
   imagePullPolicy: "IfNotPresent",
   imagePullSecrets: [],
   replicas: 2,
-  resources: { requests: { cpu: "100m", memory: "256Mi" }, limits: { memory: "768Mi" } },
+  resources: { requests: { cpu: "100m", memory: "256Mi" }, limits: { memory: "2Gi" } },
   priorityClassName: "system-cluster-critical",
   hostNetwork: false,
   nodeSelector: {},

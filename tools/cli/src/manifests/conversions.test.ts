@@ -37,10 +37,6 @@ describe("conversions in a YAML file", () => {
     ]);
   });
 
-  it("raises the default memory limit", async () => {
-    expect((await plan("./widgets.mjs")).resources.limits).to.deep.equal({ memory: "1Gi" });
-  });
-
   it("adds the file to the ConfigMap, and grants permissions only for its CustomResourceDefinition", async () => {
     const installation = await plan("./widgets.mjs");
     expect(installation.pluginFiles).to.deep.equal({ "widgets.mjs": CONVERSION });

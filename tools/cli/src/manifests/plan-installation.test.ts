@@ -29,6 +29,6 @@ describe("createInstallation(inspected, description, image)", () => {
       port: properties["port"]?.default,
       shutdownSeconds: Number(seconds[0]) + Number(seconds[1]),
     });
-    expect(installation.resources.limits).to.deep.equal({ memory: "768Mi" });
+    expect(installation.resources.limits).to.deep.equal({ memory: "2Gi" });
   });
 });

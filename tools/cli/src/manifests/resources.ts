@@ -9,13 +9,10 @@ export const MEASURED_RESOURCES: Resources = {
   // From test/bench/RESULTS.md: a 4 KB review takes under 1 ms of CPU time, even on a slow machine. Under load, the
   // server peaks at 140 to 180 MB, and the Kubernetes client adds up to 71 MB.
   requests: { cpu: "100m", memory: "256Mi" },
-  // Enough for 600 large reviews at a time, and for attacks. There is no CPU limit, because a throttled
-  // webhook slows down the cluster.
-  limits: { memory: "768Mi" },
+  // Enough for the worst requests beside full budgets. There is no CPU limit, because a throttled webhook slows down
+  // the cluster.
+  limits: { memory: "2Gi" },
 };
-
-/** Conversion webhooks get more memory, because the largest ConversionReviews take about 750 MiB on top of caches. */
-export const CONVERSION_RESOURCES: Resources = { ...MEASURED_RESOURCES, limits: { memory: "1Gi" } };
 
 /**
  * Returns the size of Node's heap in MiB, which is 60 % of the container's memory limit. Returns undefined without a

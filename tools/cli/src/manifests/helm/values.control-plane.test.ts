@@ -114,7 +114,7 @@ describe("the values of a Helm chart", () => {
     const values = Object.fromEntries([...Object.keys(STANDARD_VALUES), "env"].map((key) => [key, null]));
     expect(await compare(fullInstallation, values)).to.deep.equal({ added: [], removed: [] });
     for (const resources of [null, { limits: null }]) {
-      expect(JSON.stringify(await render(plainInstallation, { resources }))).not.to.match(/768Mi|NODE_OPTIONS/);
+      expect(JSON.stringify(await render(plainInstallation, { resources }))).not.to.match(/2Gi|NODE_OPTIONS/);
     }
   });
 
@@ -199,7 +199,7 @@ describe("the values of a Helm chart", () => {
 
       // Helm handles null differently in the values of a subchart.
       await helm("upgrade", ...release, "--set-json", `webhooks=${JSON.stringify({ resources })}`);
-      expect(JSON.stringify(await readLive())).not.to.match(/768Mi|NODE_OPTIONS|PROXY/);
+      expect(JSON.stringify(await readLive())).not.to.match(/2Gi|NODE_OPTIONS|PROXY/);
     });
   });
 });

@@ -226,7 +226,7 @@ spec:
             - /etc/gatewright/config/gatewright.yaml
           env:
             - name: NODE_OPTIONS
-              value: --max-old-space-size=460
+              value: --max-old-space-size=1228
           ports:
             - name: https
               containerPort: 8443
@@ -261,7 +261,7 @@ spec:
               cpu: 100m
               memory: 256Mi
             limits:
-              memory: 768Mi
+              memory: 2Gi
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             allowPrivilegeEscalation: false
