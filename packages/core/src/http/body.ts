@@ -14,15 +14,21 @@ const CHUNK_OVERHEAD_BYTES = 1_024;
 /** Matches `application/json`, with or without parameters such as `; charset=utf-8`. */
 const JSON_CONTENT_TYPE = /^application\/json\s*(?:;|$)/i;
 
+/** A request body that waits in the buffers. */
+export interface BufferedBody {
+  /** Undefined once the body has been dropped to make room for others, which can happen at any time. */
+  chunks: Buffer[] | undefined;
+}
+
 /**
- * Reads the chunks of a request body. Returns undefined if the client closes the connection first.
+ * Reads a request body. Returns undefined if the client closes the connection first.
  *
  * @throws BadRequestError
  * - 413: the body is larger than `maxBytes`
  * - 415: the content type is not `application/json`, or the body is compressed
  * - 500: a middleware has already read the body, and has not kept its bytes
  */
-export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Promise<Buffer[] | undefined> {
+export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Promise<BufferedBody | undefined> {
   const request = ctx.req;
   const { headers, socket } = request;
   if (!JSON_CONTENT_TYPE.test(headers["content-type"] ?? "")) {
@@ -36,20 +42,23 @@ export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Prom
   if (wasReadByMiddleware) {
     const body = getRawBody(ctx);
     if (body.length > maxBytes) throw createTooLargeError();
-    return Promise.resolve([body]);
+    return Promise.resolve({ chunks: [body] });
   }
   if (Number(headers["content-length"] ?? 0) > maxBytes) throw createTooLargeError();
   return new Promise((resolve, reject) => {
-    const chunks: Buffer[] = [];
+    const body: BufferedBody = { chunks: [] };
+    const evict = (): void => (body.chunks = undefined);
     let received = 0;
     request.on("data", (chunk: Buffer) => {
       received += chunk.length;
       if (received > maxBytes) return reject(createTooLargeError());
-      chunks.push(chunk);
-      buffers.take(socket, chunk.length + CHUNK_OVERHEAD_BYTES);
+      // Read a dropped body to its end, because a client that is still sending can miss the response.
+      if (body.chunks === undefined) return;
+      body.chunks.push(chunk);
+      const bytes = received + body.chunks.length * CHUNK_OVERHEAD_BYTES;
+      if (!buffers.claim(socket, { kind: "request", bytes, evict })) evict();
     });
-    // Empty the array, or these listeners would keep the chunks in memory until the review has finished.
-    request.on("end", () => resolve(chunks.splice(0)));
+    request.on("end", () => resolve(body));
     request.on("close", () => resolve(undefined));
   });
 }

@@ -154,12 +154,28 @@ describe("a server with conversions", () => {
     }
   });
 
-  it("returns Failure for an object with too many levels or values", async () => {
+  it("returns Failure for an object with too many levels, values or characters", async () => {
     const { post, convert } = await start();
     const deep = toReview("v2", [v1]).replace(":3}", `:${"[".repeat(50_000)}${"]".repeat(50_000)}}`);
     expect((await post(deep)).body).to.contain("default/a to v2: it has more than 1000 levels");
     const wide = widget("v1", { size: Array.from({ length: 1_600_000 }, () => 0) });
     expect((await convert("v2", [wide])).result.message).to.contain("it has more than 1572864 values");
+    const long = widget("v1", { size: "a".repeat(3 * 2 ** 20 + 1) });
+    expect((await convert("v2", [long])).result.message).to.contain("more than 3145728 characters in one string");
+  });
+
+  it("returns Failure for labels that aren't a map", async () => {
+    const { convert } = await start();
+    const { result } = await convert("v2", [{ ...v1, metadata: { labels: "text" } }]);
+    expect(result.message).to.contain("metadata.labels is not an object");
+  });
+
+  it("stops converting once the response can't fit into the buffers", async () => {
+    let calls = 0;
+    const grows = withConverter(() => ({ spec: { text: "a".repeat(1_500), calls: ++calls } }));
+    const { convert } = await start(grows, { maxRequestBytes: 1_000 });
+    expect((await convert("v2", [v1, v1, v1, v1])).result.message).to.contain("the response is larger than 4000 bytes");
+    expect(calls).to.equal(3);
   });
 
   it("stops at the timeout of the request, and handles other requests meanwhile", async () => {

@@ -264,7 +264,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     const server = await start([verbose], { maxRequestBytes: 2_000 });
     const client = await server.connect();
     client.write(post(PATH, createReview(), "Connection: close\r\n"));
-    expect(await readAll(client)).to.equal("");
+    expect(await readAll(client)).to.match(/^HTTP\/1.1 503 .*use too much memory$/s);
     expect(JSON.stringify(server.log.written())).to.include("use too much memory");
   });
 

@@ -1,4 +1,3 @@
-import { once } from "node:events";
 import { Agent } from "node:https";
 import { syncBuiltinESMExports } from "node:module";
 import { mock } from "node:test";
@@ -22,6 +21,16 @@ const conversionReview = JSON.stringify({
   kind: "ConversionReview",
   request: { uid: "u", desiredAPIVersion: `${GROUP}/v2`, objects: [widget("v1", { size: 3 })] },
 });
+
+/** Starts a server whose memory budget for reviews is 4 MiB. */
+function withSmallHeap<T>(start: () => Promise<T>): Promise<T> {
+  mock.method(v8, "getHeapStatistics", () => ({ heap_size_limit: 16 * MIB }));
+  syncBuiltinESMExports();
+  return start().finally(() => {
+    mock.restoreAll();
+    syncBuiltinESMExports();
+  });
+}
 
 describe("a server under load", () => {
   const start = useServers();
@@ -64,7 +73,7 @@ describe("a server under load", () => {
   }
 
   /** Starts a server in which a review takes up the whole memory budget until `release` is called. */
-  async function startBlocked() {
+  async function startBlocked(options = {}) {
     const held = createLatch();
     const reviewed: string[] = [];
     const seen = { bodies: 0, closed: 0 };
@@ -79,12 +88,9 @@ describe("a server under load", () => {
       res.once("close", () => seen.closed++);
       return next();
     };
-    mock.method(v8, "getHeapStatistics", () => ({ heap_size_limit: 16 * MIB }));
-    syncBuiltinESMExports();
-    const server = await start([holds], { conversions: [widgets], middleware: [count] }).finally(() => {
-      mock.restoreAll();
-      syncBuiltinESMExports();
-    });
+    const server = await withSmallHeap(() =>
+      start([holds], { conversions: [widgets], middleware: [count], ...options }),
+    );
     const first = server.call(PATH, toCall(createReview({ uid: "first" }).padEnd(2 * MIB)));
     await until("the first review runs", () => reviewed.length === 1);
     const release = () => {
@@ -125,21 +131,87 @@ describe("a server under load", () => {
     expect((await release()).status).to.equal(200);
   });
 
-  it("keeps admission connections open if conversions exhaust their memory budget", async () => {
+  it("returns 503 for conversions that exhaust their buffers, and still accepts reviews", async () => {
+    let received = 0;
+    const count: Middleware = ({ req }, next) => {
+      req.once("data", () => received++);
+      return next();
+    };
     const server = await start([plugin("allow", { validate() {} })], {
       conversions: [widgets],
       maxRequestBytes: 10_000,
+      middleware: [count],
     });
     const request = post(PATH, createReview().padEnd(10_000), "Connection: close\r\n");
     const reviewing = await server.connect();
     reviewing.write(request.slice(0, -1));
     const converting = await Promise.all(Array.from({ length: 8 }, () => server.connect()));
-    const closed = Promise.race(converting.map((connection) => once(connection.resume(), "close").catch(() => {})));
-    for (const connection of converting) connection.write(post(CONVERT, " ".repeat(5_000)).slice(0, -1));
-    await Promise.race([closed, once(reviewing, "close")]);
-    reviewing.write(" ");
-    const response = await readAll(reviewing).catch(String);
-    for (const connection of converting) connection.destroy();
-    expect(response).to.match(/^HTTP\/1.1 200 /);
+    const conversion = post(CONVERT, conversionReview.padEnd(5_000), "Connection: close\r\n");
+    for (const connection of converting) connection.write(conversion.slice(0, -1));
+    await until("the bodies have arrived", () => received === 9);
+    for (const connection of [reviewing, ...converting]) connection.write(" ");
+    expect(await readAll(reviewing)).to.match(/^HTTP\/1.1 200 /);
+    const responses = await Promise.all(converting.map(readAll));
+    expect(new Set(responses.map((response) => response.split(" ")[1]))).to.deep.equal(new Set(["200", "503"]));
+    expect(responses.join()).to.include("the server is overloaded: request and response bodies use too much memory");
   });
+
+  it("returns 503 for a queued review whose body has had to make room, and finishes the running one", async () => {
+    const { call, release, reviewed, seen } = await startBlocked({ maxRequestBytes: 2 * MIB });
+    const queued = [];
+    for (let count = 1; count <= 4; count++) {
+      queued.push(call(PATH, toCall(createReview({ uid: "queued" }).padEnd(2 * MIB - 1_000 * count))));
+      await until("the review waits", () => seen.bodies === count + 1);
+    }
+    expect((await release()).status).to.equal(200);
+    expect((await Promise.all(queued)).map(({ status }) => status).toSorted()).to.deep.equal([200, 200, 200, 503]);
+    expect(reviewed).to.have.length(4);
+  });
+
+  it("lets a huge conversion wait for a huge review, without holding up other requests", async () => {
+    const held = createLatch();
+    let isHeld = false;
+    const holds = plugin("holds", {
+      async validate({ uid }) {
+        if (uid !== "huge") return;
+        isHeld = true;
+        await held.passed;
+      },
+    });
+    const { call, review } = await start([holds], { conversions: [widgets] });
+    const padding = new Array(2 ** 20).fill(0);
+    const hugeReview = call(PATH, toCall(createReview({ uid: "huge", operation: "UPDATE", oldObject: { padding } })));
+    await until("the huge review runs", () => isHeld);
+    const hugeConversion = toCall(JSON.stringify({ ...JSON.parse(conversionReview), padding }));
+    const waiting = call(`${CONVERT}?timeout=60s`, hugeConversion);
+    expect((await call(`${CONVERT}?timeout=1s`, hugeConversion)).status).to.equal(429);
+    expect((await call(CONVERT, toCall(conversionReview))).status).to.equal(200);
+    expect((await review(PATH, createReview())).allowed).to.equal(true);
+    held.open();
+    expect([(await hugeReview).status, (await waiting).status]).to.deep.equal([200, 200]);
+  });
+
+  for (const phase of ["mutate", "validate"]) {
+    it(`runs audit mutators in parallel only while their copies fit into the budget, in the ${phase} phase`, async () => {
+      const running = { now: 0, most: 0, calls: 0 };
+      const mutators = ["a", "b", "c", "d"].map((name) => ({
+        enforcement: "audit" as const,
+        plugin: plugin(name, {
+          async mutate() {
+            running.calls++;
+            running.most = Math.max(running.most, ++running.now);
+            await delay(20);
+            running.now--;
+          },
+          validate() {},
+        }),
+      }));
+      const { review } = await withSmallHeap(() => start(mutators));
+      await review(`/${phase}/${WEBHOOK}`, createReview());
+      expect(running).to.include({ most: 4, calls: 4 });
+      running.most = 0;
+      await review(`/${phase}/${WEBHOOK}`, createReview().padEnd(2 * MIB));
+      expect(running).to.include({ most: 1, calls: 8 });
+    });
+  }
 });

@@ -1,32 +1,40 @@
-import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { Socket } from "node:net";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { Buffers } from "./buffers.ts";
 
 describe("Buffers", () => {
-  it("closes the connection that uses the most memory above the limit, and reuses released memory", async () => {
-    const accepted: Socket[] = [];
-    const server = createServer((socket) => void accepted.push(socket.on("error", () => {})));
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    const { port } = server.address() as AddressInfo;
-    for (let count = 1; count <= 3; count++) {
-      connect(port, "127.0.0.1").on("error", () => {});
-      await once(server, "connection");
-    }
-    const [first, second, third] = accepted as [Socket, Socket, Socket];
-    let closed = 0;
-    const buffers = new Buffers(10, () => closed++);
-    buffers.take(first, 2);
-    buffers.take(second, 3);
-    buffers.take(second, 3);
-    buffers.take(third, 3);
-    expect(accepted.map(({ destroyed }) => destroyed)).to.deep.equal([false, true, false]);
-    expect(closed).to.equal(1);
-    buffers.release(first);
-    buffers.take(third, 7);
-    expect(third.destroyed).to.equal(false);
-    for (const socket of accepted) socket.destroy();
-    server.close();
+  function createBuffers(capacity: number) {
+    const buffers = new Buffers(capacity);
+    const sockets = { a: new Socket(), b: new Socket(), c: new Socket() };
+    const evicted: string[] = [];
+    const claim = (name: keyof typeof sockets, bytes: number, kind: "request" | "response" = "request") =>
+      buffers.claim(sockets[name], { kind, bytes, evict: () => void evicted.push(name) });
+    return { buffers, sockets, evicted, claim };
+  }
+
+  it("evicts the largest claim above the limit, and reuses released memory", () => {
+    const { buffers, sockets, evicted, claim } = createBuffers(10);
+    expect([claim("a", 2), claim("b", 3), claim("b", 6), claim("c", 3)]).not.to.include(false);
+    expect(evicted).to.deep.equal(["b"]);
+    buffers.release(sockets.a);
+    expect(claim("c", 10)).to.equal(true);
+    expect(evicted).to.deep.equal(["b"]);
+  });
+
+  it("refuses a claim that is the largest", () => {
+    const { evicted, claim } = createBuffers(10);
+    expect([claim("a", 4), claim("b", 7), claim("c", 6)]).to.deep.equal([true, false, true]);
+    expect(evicted).to.deep.equal([]);
+  });
+
+  it("evicts a response only if responses use more memory than requests", () => {
+    const { evicted, claim } = createBuffers(10);
+    claim("a", 5, "response");
+    claim("b", 4);
+    claim("c", 2);
+    expect(evicted).to.deep.equal(["b"]);
+    claim("b", 4, "response");
+    expect(evicted).to.deep.equal(["b", "a"]);
   });
 });

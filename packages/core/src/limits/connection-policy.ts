@@ -7,6 +7,12 @@ import { createConnectionAging } from "./connection-age.ts";
 export class ConnectionPolicy {
   readonly #latestResponses = new WeakMap<Socket, ServerResponse>();
   readonly #shouldRetire = createConnectionAging();
+  readonly #onEvicted: () => void;
+
+  /** @param onEvicted - called for each connection that is closed to free the memory of its unread response */
+  constructor(onEvicted: () => void) {
+    this.#onEvicted = onEvicted;
+  }
 
   /** Starts tracking a request, whose memory counts toward `buffers`. Returns false if its connection is closed. */
   accept(response: ServerResponse, buffers: Buffers): boolean {
@@ -19,18 +25,27 @@ export class ConnectionPolicy {
     return true;
   }
 
-  /** Counts a response's memory until the client has read it, and turns off keep-alive where necessary. */
-  prepareResponse(response: ServerResponse, body: unknown, buffers: Buffers): void {
+  /**
+   * Counts a response's memory until the client has read it, and turns off keep-alive where necessary.
+   *
+   * @returns false if there is no memory for the response
+   */
+  prepareResponse(response: ServerResponse, body: unknown, buffers: Buffers): boolean {
     const { socket, complete } = response.req;
     const size = estimateSize(body);
+    const evict = (): void => {
+      socket.destroy();
+      this.#onEvicted();
+    };
     // Skip a closed connection, whose memory would never be released.
-    if (!socket.destroyed) buffers.take(socket, size);
+    const fits = socket.destroyed || buffers.claim(socket, { kind: "response", bytes: size, evict });
     // Close the connection instead of draining a rejected body, which could be arbitrarily large.
     const hasUnreadBody = !complete;
     // After a response above the high-water mark, Node.js 24.21 can reset the next request over TLS with HPE_PAUSED.
     // The margin covers the headers and the JSON syntax, which the estimate leaves out.
     const isLarge = size > socket.writableHighWaterMark / 2;
     if (hasUnreadBody || isLarge || this.#shouldRetire(socket)) response.shouldKeepAlive = false;
+    return fits;
   }
 }
 

@@ -77,9 +77,9 @@ export const largestReviews: ReadonlyMap<string, () => Buffer> = new Map([
 ]);
 
 /** Returns a ConversionReview of `count` objects. Each object has a list with `length` times the JSON text `item`. */
-export function createConversionBody(count: number, length: number, item: string): Buffer {
+export function createConversionBody(count: number, length: number, item: string, version = "v2"): Buffer {
   const items = joinItems(length, () => item);
   const object = `{"apiVersion":"shop.example.com/v1","kind":"Widget","metadata":{},"spec":[${items}]}`;
-  const request = `{"uid":"u","desiredAPIVersion":"shop.example.com/v2","objects":[${joinItems(count, () => object)}]}`;
+  const request = `{"uid":"u","desiredAPIVersion":"shop.example.com/${version}","objects":[${joinItems(count, () => object)}]}`;
   return Buffer.from(`{"apiVersion":"apiextensions.k8s.io/v1","kind":"ConversionReview","request":${request}}`);
 }

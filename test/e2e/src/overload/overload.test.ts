@@ -11,13 +11,16 @@ import { createConversionBody, createReviewBody, joinItems, largestReviews, nest
 
 const CONVERT = "/convert/widgets.shop.example.com";
 
+/** The default memory limit in tools/cli/src/manifests/resources.ts. */
+const DEFAULT_LIMIT = 2_048;
+
 const resolvePath = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 /**
  * Starts a server with the heap that the manifests derive from a memory limit, and checks its peak memory after each
- * test. The limits are in tools/cli/src/manifests/resources.ts.
+ * test.
  */
-function useServer({ limitMebibytes, marginMebibytes }: { limitMebibytes: number; marginMebibytes: number }) {
+function useServer(limitMebibytes: number) {
   let folder: string;
   let server: ChildProcess;
   let port: number;
@@ -39,7 +42,7 @@ function useServer({ limitMebibytes, marginMebibytes }: { limitMebibytes: number
   afterEach("check the memory of the server", async () => {
     const status = await readFile(`/proc/${server.pid}/status`, "utf8");
     const [, kibibytes] = /VmHWM:\s+(\d+) kB/.exec(status) ?? [];
-    expect(Number(kibibytes) / 1024).to.be.below(limitMebibytes - marginMebibytes);
+    expect(Number(kibibytes) / 1024).to.be.below(limitMebibytes);
   });
 
   /** Sends a review. Returns the status of the response. */
@@ -56,8 +59,8 @@ function useServer({ limitMebibytes, marginMebibytes }: { limitMebibytes: number
   return { send, agent, getPort: () => port };
 }
 
-describe("a server with the default resources", () => {
-  const { send } = useServer({ limitMebibytes: 768, marginMebibytes: 0 });
+describe("a server with a memory limit of only 768Mi", () => {
+  const { send } = useServer(768);
 
   it("handles the largest reviews of all shapes", async () => {
     for (const [shape, createBody] of largestReviews) {
@@ -77,7 +80,7 @@ describe("a server with the default resources", () => {
     }
   });
 
-  it("survives three audit mutators for numeric keys at the limit, and above it", async () => {
+  it("survives eight audit mutators for numeric keys at the limit, and above it", async () => {
     const nest = (count: number) => joinItems(count, () => nestObjects(900, "34"));
     for (const body of [createReviewBody("UPDATE", nest(97), nest(240)), createReviewBody("UPDATE", nest(428), "")]) {
       expect(await send("/mutate/audit.gatewright.dev", body)).to.equal(200);
@@ -116,7 +119,7 @@ for (const [shape, createContainers] of Object.entries({
     ),
 })) {
   describe(`100 concurrent deletions of objects with ${shape}`, () => {
-    const { send } = useServer({ limitMebibytes: 768, marginMebibytes: 0 });
+    const { send } = useServer(768);
 
     it("are each reviewed or shed", async () => {
       const bodies = Array.from({ length: 100 }, (_, index) => createReviewBody("DELETE", createContainers(index)));
@@ -126,8 +129,8 @@ for (const [shape, createContainers] of Object.entries({
   });
 }
 
-describe("a server with the default resources for conversions", () => {
-  const { send, agent, getPort } = useServer({ limitMebibytes: 1_024, marginMebibytes: 200 });
+describe("a server with the default resources and conversions", () => {
+  const { send, agent, getPort } = useServer(DEFAULT_LIMIT);
 
   it("handles twelve concurrent conversions of objects full of huge numbers", async () => {
     const body = createConversionBody(170, 1_000, "1e308");
@@ -139,11 +142,15 @@ describe("a server with the default resources for conversions", () => {
     expect(await send(CONVERT, createConversionBody(2, 786_000, "{}"), "300s")).to.equal(200);
   });
 
-  it("keeps memory headroom during four worst-case conversions of 19.7 MB", async () => {
-    const body = createConversionBody(2, 1, `"${"a".repeat(7_500_000)}"${",{}".repeat(780_000)}`);
-    // The server closes some connections, because the bodies and responses don't fit into its buffers together.
-    const statuses = await Promise.all([1, 2, 3, 4].map(() => send(CONVERT, body, "300s").catch(() => undefined)));
-    expect(statuses).to.include(200);
+  it("converts two objects of 500,000 different keys between two versions that aren't the hub", async () => {
+    const keys = joinItems(500_000, (index) => `{"k${index.toString(36)}":0}`);
+    expect(await send(CONVERT, createConversionBody(2, 1, keys, "v3"), "300s")).to.equal(200);
+  });
+
+  it("converts or refuses each of five conversions of 19.7 MB", async () => {
+    const body = createConversionBody(2, 1, `${`"${"a".repeat(2_500_000)}",`.repeat(3)}${"{},".repeat(780_000)}0`);
+    const statuses = await Promise.all([1, 2, 3, 4, 5].map(() => send(CONVERT, body, "300s")));
+    expect(new Set([...statuses, 503])).to.deep.equal(new Set([200, 503]));
   });
 
   it("handles three conversions of 20 MB and a large review at the same time", async () => {

@@ -49,17 +49,19 @@ const slowDeletions = definePlugin({
   validate: { on: { "v1/pods": ["DELETE"] }, handle: () => (backendRecovery ??= delay(15_000)) },
 });
 
-/** Unenforced mutators run in parallel, so their copies of the object are in memory together. */
-const auditMutators = ["a", "b", "c"].map((name) => ({
-  plugin: definePlugin({ name, mutate: { on, handle() {} } })(),
+/** Unenforced mutators that run in parallel have their copies of the object in memory together. */
+const auditMutators = [..."abcdefgh"].map((name) => ({
+  plugin: definePlugin({ name, mutate: { on, handle: () => delay(10) } })(),
   enforcement: "audit" as const,
 }));
+
+const identity = { toHub: (widget: object) => ({ ...widget }), fromHub: (widget: object) => ({ ...widget }) };
 
 const widgets = defineConversion({
   resource: "shop.example.com/widgets",
   kind: "Widget",
   hub: "v2",
-  versions: { v1: { toHub: (widget) => ({ ...widget }), fromHub: (widget) => ({ ...widget }) } },
+  versions: { v1: identity, v3: identity },
 });
 
 const [folder = ""] = process.argv.slice(2);
