@@ -18,6 +18,7 @@ import { benchOverload } from "./stress/overload.ts";
 import { benchRecovery } from "./stress/recovery.ts";
 import { soak } from "./stress/soak.ts";
 import { benchWaitingPlugin } from "./stress/waiting-plugin.ts";
+import { benchWorstCases } from "./worst-cases/worst-cases.ts";
 
 const RESULTS_FILE = join(REPOSITORY, "test/bench/RESULTS.md");
 
@@ -63,7 +64,17 @@ ${sectionHelp.join("\n")}
 npm run bench -- --soak [--reviews N]
 
 Sends N reviews (default 1000000) to one server, while certificates are renewed, handlers are terminated and the API server
-restarts. Fails if memory or open handles grow, or if a cache or a Lease stops.`;
+restarts. Fails if memory or open handles grow, or if a cache or a Lease stops.
+
+npm run bench -- --worst-cases [--memory LIMIT] [--filter REGEXP] [--count N] [--case NAME] [--list]
+
+Pads every field that a shipped plugin reads. Screens all cases at a hundredth of their size, and sends the most expensive
+ones at full size, alone and several at once. Fails if the server doesn't respond, exits or exceeds its memory limit.
+  --memory LIMIT    the container's memory limit, such as 768Mi (default: that of the manifests)
+  --filter REGEXP   considers only the cases whose names match
+  --count N         how many cases run alone at full size (default 80)
+  --case NAME       runs only this case from a report, at full size; can be repeated
+  --list            prints the names of the cases, and the plugins that read each field`;
 
 const { values } = parseArgs({
   allowNegative: true,
@@ -71,6 +82,12 @@ const { values } = parseArgs({
     help: { type: "boolean", default: false },
     soak: { type: "boolean", default: false },
     reviews: { type: "string", default: "1000000" },
+    "worst-cases": { type: "boolean", default: false },
+    memory: { type: "string" },
+    filter: { type: "string" },
+    count: { type: "string", default: "80" },
+    case: { type: "string", multiple: true },
+    list: { type: "boolean", default: false },
     against: { type: "string" },
     rounds: { type: "string", default: "6" },
     seconds: { type: "string", default: "4" },
@@ -84,6 +101,9 @@ if (values.help) {
   console.log(help);
 } else if (values.soak) {
   await soak(Number(values.reviews));
+} else if (values["worst-cases"]) {
+  const { memory, filter, case: names, list } = values;
+  await benchWorstCases({ memory, filter, names, list, count: Number(values.count) }, log);
 } else {
   await bench(Number(values.rounds), Number(values.seconds));
 }
