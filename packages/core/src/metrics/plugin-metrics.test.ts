@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { measureKeptMegabytes } from "../../test/kept-memory.ts";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
+import { parseExposition } from "../../test/prometheus.ts";
 import { createPluginMetrics } from "./plugin-metrics.ts";
 
 const help = "What it is";
@@ -17,7 +18,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
       const text = await registry.metrics();
       return text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
     };
-    return { metricsOf, log, lines };
+    return { metricsOf, log, lines, registry };
   };
 
   it("creates counters, gauges and histograms with a webhook label", async () => {
@@ -47,6 +48,33 @@ describe("createPluginMetrics(registry, plugin)", () => {
       `${prefix}seconds_sum{webhook="a.example.com"} 1.5`,
       `${prefix}seconds_count{webhook="a.example.com"} 1`,
     ]);
+  });
+
+  it("prints valid metrics for any JSON as a label's value", async () => {
+    const { metricsOf, lines, registry } = open();
+    const metrics = metricsOf("one");
+    const counter = metrics.counter({ name: "calls_total", help, labelNames: ["team"] });
+    const gauge = metrics.gauge({ name: "members", help, labelNames: ["team"] });
+    const histogram = metrics.histogram({ name: "seconds", help, labelNames: ["team"] });
+    const deepList: unknown = JSON.parse(`${"[".repeat(9_900)}${"]".repeat(9_900)}`);
+    const lists = [['a"\n\\'], [], [{ toString: 1 }], deepList];
+    const values = [...lists, {}, { toString: 1 }, null, "null", undefined, "", true, "true", "\ud800", "\ud801"];
+    for (const team of values as string[]) {
+      counter.inc({ team });
+      gauge.set({ team }, 1);
+      histogram.observe({ team }, 1);
+    }
+    const samples = parseExposition(Buffer.from(await registry.metrics()).toString());
+    expect(samples.get('gatewright_plugin_one_calls_total{webhook="a.example.com",team="null"}')).to.equal(2);
+    for (const team of values as string[]) gauge.remove({ team });
+    expect((await lines()).join()).not.to.include("members");
+  });
+
+  it("ignores an increment that is empty or NaN", async () => {
+    const { metricsOf, lines } = open();
+    const counter = metricsOf("one").counter({ name: "calls_total", help });
+    for (const value of [1, "", Number.NaN, false, 1]) counter.inc(value as number);
+    expect(await lines()).to.deep.equal(['gatewright_plugin_one_calls_total{webhook="a.example.com"} 2']);
   });
 
   it("shares a metric between the webhooks of a plugin", async () => {
