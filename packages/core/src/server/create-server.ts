@@ -23,6 +23,7 @@ import { createRecordedRoutes } from "./recorded-routes.ts";
 import type { Registration, RegistrationContext } from "./registration.ts";
 import { closeNow, createShutdown, type Shutdown } from "./shutdown.ts";
 import { type StartedWebhooks, startMetricsServer, startWebhooks } from "./start-webhooks.ts";
+import { watchFileDescriptors } from "./watch-file-descriptors.ts";
 
 /** A running webhook server, returned by `createServer`. */
 export interface Server {
@@ -217,6 +218,7 @@ class ServerLifecycle {
     const boundPort = await listen(https, { port, host });
     this.#url = `https://${formatHost(host)}:${boundPort}`;
     https.on("error", (err) => this.#webhooks.log.error({ err }, "cannot accept a connection"));
+    watchFileDescriptors(https, this.#webhooks.log);
     // Skip the grace period after a failed startup, because there are no clients yet.
     this.#cleanups.push(() => (this.#isStarted ? this.#shutdown.close(https) : closeNow(https)));
     return boundPort;

@@ -86,8 +86,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
 }
 
 function forceExit(log: Logger): void {
-  // Standard output and a pending log write aren't a plugin's to close.
-  const expectedResources = ["PipeWrap", "TTYWrap", "FSReqCallback"];
+  // Standard output isn't a plugin's to close.
+  const expectedResources = ["PipeWrap", "TTYWrap"];
   const open = process.getActiveResourcesInfo().filter((type) => !expectedResources.includes(type));
   log.warn(
     { open },
