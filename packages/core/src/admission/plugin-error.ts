@@ -1,6 +1,8 @@
 import { type ErrorCode, GatewrightError } from "../errors.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { withSafeMessage } from "../redact-error.ts";
 import type { Phase } from "../webhook/endpoint.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import { type LoadedPlugin, toLoggableError } from "../webhook/loaded-plugin.ts";
 
 /**
  * A plugin failure during a review. If no plugin denies the request, the webhook's `failurePolicy` decides whether the
@@ -9,7 +11,10 @@ import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 export interface PluginError {
   plugin: string;
   code: ErrorCode;
-  /** The underlying error, which is logged. The user only sees the plugin's name and `code`. */
+  /**
+   * The underlying error, which is logged. The user only sees the plugin's name and `code`. In a server, it's a copy
+   * without the message if that could quote a Secret.
+   */
   cause: unknown;
 }
 
@@ -34,17 +39,20 @@ const PASS_THROUGH_CODES: ReadonlySet<string> = new Set<ErrorCode>([
  * Converts anything that a plugin threw to the plugin's error.
  *
  * @param fallbackCode - the code for an error that has none of `PASS_THROUGH_CODES`
- * @param phase - selects the advice for a write to frozen data; undefined if the error didn't come from a handler call
+ * @param call - undefined if the error didn't come from a handler call
  */
 export function toPluginError(
-  { name }: LoadedPlugin,
+  plugin: LoadedPlugin,
   cause: unknown,
   fallbackCode: ErrorCode = "GW_PLUGIN_ERROR",
-  phase?: Phase,
+  call?: { phase: Phase; request: AdmissionRequest },
 ): PluginError {
   const keepsOwnCode = cause instanceof GatewrightError && PASS_THROUGH_CODES.has(cause.code);
-  if (keepsOwnCode) return { plugin: name, code: cause.code, cause };
-  return { plugin: name, code: fallbackCode, cause: explainFrozenWrite(cause, phase) };
+  return {
+    plugin: plugin.name,
+    code: keepsOwnCode ? cause.code : fallbackCode,
+    cause: toLoggableError(plugin, explainFrozenWrite(cause, call?.phase), call?.request),
+  };
 }
 
 /** Matches V8's errors for changes of a frozen object. */
@@ -63,8 +71,10 @@ const FROZEN_ADVICE = {
 function explainFrozenWrite(cause: unknown, phase: Phase | undefined): unknown {
   if (!(cause instanceof Error) || !FROZEN_WRITE_MESSAGE.test(cause.message)) return cause;
   const { message, stack = "" } = cause;
-  const explained = new TypeError(`${message}; ${FROZEN_ADVICE[phase ?? "uncaught"]}`);
+  const advice = FROZEN_ADVICE[phase ?? "uncaught"];
+  const explained = new TypeError(`${message}; ${advice}`);
   // Pass a function, so that a `$` in the message isn't read as a replacement pattern.
   explained.stack = stack.replace(message, () => explained.message);
-  return explained;
+  // V8's message quotes a string to whose index the plugin has assigned.
+  return withSafeMessage(explained, `cannot change a read-only value; ${advice}`);
 }

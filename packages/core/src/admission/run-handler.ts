@@ -2,6 +2,7 @@ import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesAnyRule } from "../k8s/rule.ts";
 import type { ReviewContext } from "../plugin/define-plugin.ts";
+import { withSafeMessage } from "../redact-error.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import { listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
@@ -65,11 +66,11 @@ export async function runHandler(
       throw timeoutError;
     }
     const issue = findReturnIssue(returned, request, phase);
-    if (issue !== undefined) throw new TypeError(issue);
+    if (issue !== undefined) throw withSafeMessage(new TypeError(issue));
     throwIfMisused();
   } catch (cause) {
     // Don't abort the signal: a call that the handler hasn't awaited yet would reject, and could crash the process.
-    error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
+    error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", { phase, request });
   }
   end();
   observer.handlerEnded?.(plugin, performance.now() - startedAt, request);

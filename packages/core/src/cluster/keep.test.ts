@@ -43,6 +43,19 @@ describe("a function in reads", () => {
     expect(await review()).to.deep.equal({ lists: { a: ["1"], b: ["2"] }, errors: [] });
   });
 
+  it("freezes a result with a nesting depth of 9,900", async () => {
+    // `clone` doesn't copy class instances, so the innermost list is the one in the cache.
+    class Wrapper {
+      list: unknown[] = [];
+    }
+    const wrapper = new Wrapper();
+    const innermost = wrapper.list;
+    for (let depth = 1; depth < 9_900; depth++) wrapper.list = [wrapper.list];
+    const { review } = await start({ deep: () => wrapper });
+    expect((await review()).errors).to.deep.equal([]);
+    expect(Object.isFrozen(innermost)).to.equal(true);
+  });
+
   const brokenFunctions: Record<string, [keep: () => unknown, cause: string]> = {
     throws: [() => JSON.parse("{") as unknown, "SyntaxError"],
     "returns a Map": [() => ({ all: [new Map()] }), "must return JSON data, not a Map"],

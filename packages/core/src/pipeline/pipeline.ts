@@ -13,12 +13,13 @@ import { watchPluginCode } from "../plugin/watch-code.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import { startControllers } from "../reconcile/manager.ts";
 import { checkReconcileOptIn } from "../reconcile/opt-in.ts";
+import { withSafeMessage } from "../redact-error.ts";
 import { createCodeRunner } from "../runtime/code-runner.ts";
 import { describeError, formatCause } from "../runtime/format-cause.ts";
 import { assertSupportedNode } from "../runtime/node-version.ts";
 import { getWatchdog, startWatchdog } from "../watchdog/watchdog.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
-import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import { type LoadedPlugin, type LoadedWebhook, toLoggableError } from "../webhook/loaded-plugin.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
 import { getNamespacedPolicyRules, getPolicyRules } from "../webhook/rbac.ts";
 import { needsNamespaceLabels } from "../webhook/template-mutators.ts";
@@ -136,6 +137,8 @@ export interface PipelineOptions {
   observer?: HandlerObserver;
   /** @default none @internal */
   aroundClusterCall?: AroundClusterCall | undefined;
+  /** Adds a `secretGuard` to a plugin. @default errors are never redacted @internal */
+  guardSecrets?: (plugin: LoadedPlugin) => LoadedPlugin;
   /** Registry for the metrics. @default a new one @internal */
   registry?: Registry;
 }
@@ -154,7 +157,9 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   const hasConversions = convertedResources.length > 0;
   const hasCluster = options.cluster !== undefined;
   const loaded = await loadWebhooks(options.webhooks, log, hasConversions || options.mayBeEmpty);
-  const withRunners = mapPlugins(loaded, (plugin) => withCodeRunner(plugin, observer));
+  const withRunners = mapPlugins(loaded, (plugin) =>
+    withCodeRunner(options.guardSecrets?.(plugin) ?? plugin, observer),
+  );
   const cluster = await openCluster(withRunners, options.cluster, {
     log,
     registry,
@@ -323,12 +328,12 @@ async function closePlugins(plugins: readonly LoadedPlugin[]): Promise<void> {
     const timer = setTimeout(
       timeout.reject,
       CLOSE_TIMEOUT_MS,
-      new Error(`timed out after ${CLOSE_TIMEOUT_MS} ms`),
+      withSafeMessage(new Error(`timed out after ${CLOSE_TIMEOUT_MS} ms`)),
     ).unref();
     try {
       await Promise.race([run(() => definition.close?.(state)), timeout.promise]);
     } catch (error) {
-      plugin.log.error({ cause: formatCause(error) }, "close() failed");
+      plugin.log.error({ cause: formatCause(toLoggableError(plugin, error)) }, "close() failed");
     } finally {
       clearTimeout(timer);
     }

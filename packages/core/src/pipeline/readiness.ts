@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterAccess } from "../cluster/cluster.ts";
 import { createThrottledErrorLog, type Logger } from "../logger.ts";
 import { formatCause } from "../runtime/format-cause.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import { type LoadedPlugin, toLoggableError } from "../webhook/loaded-plugin.ts";
 
 /** Timeout for a plugin's `ready`. It's just below the default timeout of a readiness probe, which is one second. */
 const READY_TIMEOUT_MS = 900;
@@ -21,13 +21,14 @@ export function createReadiness(
   // Probes share a pending call, so that calls to a hanging `ready` don't pile up.
   const pendingChecks = new Map<LoadedPlugin, Promise<boolean>>();
   const errorLoggers = new Map<Logger, ReturnType<typeof createThrottledErrorLog>>();
-  const callReady = async ({ definition, state, log, run }: LoadedPlugin): Promise<boolean> => {
+  const callReady = async (plugin: LoadedPlugin): Promise<boolean> => {
+    const { definition, state, log, run } = plugin;
     try {
       return (await run(() => definition.ready?.(state))) !== false;
     } catch (error) {
       const logError = errorLoggers.get(log) ?? createThrottledErrorLog(log);
       errorLoggers.set(log, logError);
-      logError({ cause: formatCause(error) }, "ready() threw an error");
+      logError({ cause: formatCause(toLoggableError(plugin, error)) }, "ready() threw an error");
       return false;
     }
   };

@@ -4,6 +4,7 @@ import { getKept, isIgnored } from "../cluster/keep.ts";
 import { GatewrightError, getClusterErrorFields } from "../errors.ts";
 import type { IntegerDigits } from "../json/exact-integers.ts";
 import type { ReconcileResult } from "../plugin/reconcile-types.ts";
+import { withSafeMessage } from "../redact-error.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
 import { formatKey, parseKey } from "./keys.ts";
 import type { ReconcilingPlugin, WatchedCache } from "./watched-caches.ts";
@@ -136,11 +137,13 @@ export function createLeadershipLostError(pluginAction: string): GatewrightError
 function getRequeueSeconds(result: void | ReconcileResult): number {
   const unknownKey = Object.keys(result ?? {}).find((key) => key !== "requeueAfterSeconds");
   if (unknownKey !== undefined) {
-    throw new TypeError(`reconcile.handle returned ${unknownKey}: return { requeueAfterSeconds } or nothing`);
+    const advice = "return { requeueAfterSeconds } or nothing";
+    throw withSafeMessage(new TypeError(`reconcile.handle returned ${unknownKey}: ${advice}`), advice);
   }
   const seconds: unknown = result?.requeueAfterSeconds ?? 0;
   if (typeof seconds === "number" && seconds >= 0 && seconds < Number.POSITIVE_INFINITY) {
     return seconds;
   }
-  throw new TypeError(`requeueAfterSeconds must be a number of 0 or more, not ${inspect(seconds)}`);
+  const rule = "requeueAfterSeconds must be a number of 0 or more";
+  throw withSafeMessage(new TypeError(`${rule}, not ${inspect(seconds)}`), rule);
 }

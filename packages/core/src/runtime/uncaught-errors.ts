@@ -1,7 +1,15 @@
 import { createThrottledErrorLog, type Logger } from "../logger.ts";
+import { redactError } from "../redact-error.ts";
 import { revertPollution } from "./built-ins.ts";
 import { currentCode } from "./current-plugin.ts";
 import { formatCause } from "./format-cause.ts";
+
+let mayQuoteSecret = false;
+
+/** Call this when a plugin receives a Secret. From then on, an error whose origin is unknown could quote it. */
+export function redactUnattributedErrors(): void {
+  mayQuoteSecret = true;
+}
 
 /**
  * Logs uncaught exceptions and unhandled rejections. If an error belongs to a plugin, the process keeps running.
@@ -19,7 +27,7 @@ export function handleUncaughtErrors(log: Logger, onFatal: () => void): () => vo
     const wasPolluted = revertPollution(logError);
     const { plugin, onError, uid } = currentCode.getStore() ?? {};
     if (onError !== undefined) return onError(error, uid);
-    const fields = { plugin, cause: formatCause(error) };
+    const fields = { plugin, cause: formatCause(mayQuoteSecret ? redactError(error) : error) };
     if (plugin !== undefined || wasPolluted) {
       return logError(fields, "uncaught error; check the code for unawaited promises");
     }

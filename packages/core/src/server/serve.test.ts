@@ -1,11 +1,12 @@
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { once } from "node:events";
-import { get } from "node:https";
+import { get, request } from "node:https";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
+import { createReview } from "../../test/reviews.ts";
 import { certificateFolder, until } from "../../test/servers.ts";
 import { ensureDevelopmentCertificate } from "../tls/development-certificate.ts";
 
@@ -25,10 +26,10 @@ const NO_GRACE_PERIOD = "shutdown: { gracePeriodSeconds: 0 }";
 const LONG_GRACE_PERIOD = "shutdown: { gracePeriodSeconds: 3600 }";
 
 /**
- * Starts a process that calls `serve` with one plugin. All arguments are source code: more `options` for `serve`, more
+ * Starts a process that calls `serve` with one plugin. The strings are source code: more `options` for `serve`, more
  * members of the `plugin`, and statements that run `before` and `after` the call.
  */
-async function spawnServer({ options = "", plugin = "", before = "", after = "" }): Promise<Child> {
+async function spawnServer({ options = "", plugin = "", before = "", after = "", maxOpenFiles = 0 }): Promise<Child> {
   const url = (file: string) => JSON.stringify(new URL(file, import.meta.url).href);
   const script = `
     import { definePlugin } from ${url("../plugin/define-plugin.ts")};
@@ -52,9 +53,14 @@ async function spawnServer({ options = "", plugin = "", before = "", after = "" 
     });
     console.log(server === undefined ? "not started" : "started");
     ${after}`;
-  const subprocess = spawn(process.execPath, ["--input-type=module", "-e", script], {
-    stdio: ["ignore", "pipe", "pipe"],
-  });
+  const limit = maxOpenFiles > 0 ? `ulimit -n ${maxOpenFiles} && ` : "";
+  const subprocess = spawn(
+    "sh",
+    ["-c", `${limit}exec "$@"`, "sh", process.execPath, "--input-type=module", "-e", script],
+    {
+      stdio: ["ignore", "pipe", "pipe"],
+    },
+  );
   const texts = { out: "", err: "" };
   subprocess.stdout.on("data", (chunk: Buffer) => (texts.out += chunk.toString()));
   subprocess.stderr.on("data", (chunk: Buffer) => (texts.err += chunk.toString()));
@@ -123,6 +129,53 @@ describe("serve(options): Promise<Server | undefined>", () => {
     const after = "setTimeout(() => process.exit(7), 1_100);";
     const server = await spawnServer({ before: "await serve({ webhooks: {} });", after });
     expect(await server.ended).to.equal(7);
+  });
+
+  it("exits after SIGTERM although nobody reads its output", async () => {
+    const before = "let pluginLog;";
+    const plugin = "setup({ log }) { pluginLog = log; },";
+    const after = 'for (let i = 0; i < 100; i++) pluginLog.info("a".repeat(100_000)); console.error("full");';
+    const server = await spawnServer({ options: NO_GRACE_PERIOD, before, plugin, after });
+    server.process.stdout.pause();
+    await until("the output is full", () => server.err().includes("full"));
+    server.process.kill("SIGTERM");
+    expect(await once(server.process, "exit")).to.deep.equal([0, null]);
+    server.process.stdout.resume();
+  });
+
+  it("logs that it has run out of file descriptors", async () => {
+    const after = 'const { openSync } = await import("node:fs"); try { for (;;) openSync("/dev/null"); } catch {}';
+    const server = await spawnServer({ after, maxOpenFiles: 256 });
+    await until("the error is logged", () => server.out().includes('"code":"EMFILE","msg":"out of file descriptors'));
+  });
+
+  it("hides the messages of uncaught errors once a plugin has reviewed a Secret", async () => {
+    const plugin = `validate: {
+      on: { "v1/secrets": ["CREATE"] },
+      handle({ name, object }) {
+        if (name !== "db") return;
+        setTimeout(() => JSON.parse(object.data.a));
+        setTimeout(() => process.emit("secret", object.data.a));
+      },
+    },`;
+    const after = `const value = await new Promise((resolve) => process.once("secret", resolve));
+      setTimeout(() => BigInt(value));`;
+    const server = await spawnServer({ options: NO_GRACE_PERIOD, plugin, after });
+    await waitUntilStarted(server);
+    const [, url = ""] = /"url":"(.*?)"/.exec(server.out()) ?? [];
+    const review = createReview({
+      kind: { group: "", version: "v1", kind: "Secret" },
+      resource: { group: "", version: "v1", resource: "secrets" },
+      name: "db",
+      object: { apiVersion: "v1", kind: "Secret", metadata: {}, data: { a: "hunter2" } },
+    });
+    const options = { method: "POST", headers: { "content-type": "application/json" }, rejectUnauthorized: false };
+    const [response] = await once(request(`${url}/validate/pods.example.com`, options).end(review), "response");
+    response.resume();
+    expect(await server.ended).to.equal(1);
+    expect(server.out()).to.match(/GW_PLUGIN_UNCAUGHT.*SyntaxError.*at JSON\.parse/);
+    expect(server.out()).to.match(/SyntaxError.*at BigInt.*outside of a plugin/);
+    expect(server.out() + server.err()).not.to.include("hunter2");
   });
 
   it("ends the grace period on a second signal", async () => {

@@ -15,6 +15,7 @@ import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import { limitSelfTestLog } from "../self-test/limit-log.ts";
 import { getDefaultPath, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { createLogger } from "./create-logger.ts";
+import { guardAroundReview, guardSecrets } from "./guard-secrets.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
 import { createSanityCheck } from "./sanity-check.ts";
 import { closeNow } from "./shutdown.ts";
@@ -51,7 +52,7 @@ export async function startWebhooks(
   { isSelfRegistering, started = Promise.resolve() }: StartOptions,
 ): Promise<StartedWebhooks> {
   validateOptions(options);
-  const { log: logOption = "info", webhooks, conversions = [], leaderElection, aroundReview } = options;
+  const { log: logOption = "info", webhooks, conversions = [], leaderElection } = options;
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
   const metrics = createMetrics();
   const cluster = shareConnection(options.cluster);
@@ -68,6 +69,7 @@ export async function startWebhooks(
     cluster: typeof options.cluster === "function" ? cluster.connection : options.cluster,
     observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
     aroundClusterCall: options.aroundClusterCall,
+    guardSecrets,
     registry: metrics.registry,
     watchdog: options.watchdog,
     failOnVersionMismatch: true,
@@ -76,6 +78,7 @@ export async function startWebhooks(
   const conversionEndpoints = conversions.map(toConversionEndpoint);
   if (!isSelfRegistering) warnAboutSplitWebhooks(endpoints, log);
   const connectForEvents = options.events ? cluster.connection : undefined;
+  const aroundReview = options.aroundReview && guardAroundReview(options.aroundReview);
   const reviewers = pipeline.withServerLayers({ metrics, log, connectForEvents, aroundReview });
   const routes = new Map([
     [REACHABILITY_PATH, reachabilityRoute],

@@ -1,5 +1,6 @@
 import type { ClusterAccess, ScopedClusterFactory } from "../cluster/cluster.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { Rule } from "../k8s/rule.ts";
 import type { Logger } from "../logger.ts";
@@ -91,6 +92,25 @@ export interface LoadedPlugin {
   readonly run: CodeRunner;
   /** Set in a pipeline, if the process has a watchdog. */
   readonly watchdog?: Watchdog | undefined;
+  /** Set in a server. */
+  readonly secretGuard?: SecretGuard;
+}
+
+/** Tracks whether a plugin has received a Secret, which its errors could then quote. @internal */
+export interface SecretGuard {
+  /** Records that the plugin gets a request. Returns the logger for its handler, based on `log`. */
+  startReview(request: AdmissionRequest, log: Logger): Logger;
+  /**
+   * Returns the error, or a copy without its message if that could quote a Secret.
+   *
+   * @param request - the request whose handler has thrown the error, if that is certain
+   */
+  redact(error: unknown, request?: AdmissionRequest): unknown;
+}
+
+/** Returns an error of a plugin as it may be logged. @internal */
+export function toLoggableError({ secretGuard }: LoadedPlugin, error: unknown, request?: AdmissionRequest): unknown {
+  return secretGuard === undefined ? error : secretGuard.redact(error, request);
 }
 
 /** Calls `code` and returns its result. The caller must handle a rejection. @internal */
