@@ -27,6 +27,13 @@ describe("listNewImages(request)", () => {
     expect(listNewImages({ object, oldObject }).map(({ image }) => image)).to.deep.equal(["web", "web", "web"]);
   });
 
+  it("reads only those containers and volumes of the old Pod that the new one has", () => {
+    const oldObject = createPod("a");
+    // Reading a field of these would throw.
+    for (const list of [oldObject.spec.containers, oldObject.spec.volumes]) list?.push(null as never);
+    expect(listNewImages({ object: createPod("a"), oldObject })).to.be.empty;
+  });
+
   it("finds nothing in a deletion, and rejects another kind", () => {
     expect(listNewImages({ object: null, oldObject: createPod("a") })).to.be.empty;
     const object = { kind: "Deployment", spec: { template: createPod("a") } };
