@@ -1,4 +1,5 @@
 import type { DeepReadonly, Kinds } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 
 type Ingress = DeepReadonly<Kinds["networking.k8s.io/v1/ingresses"]>;
 
@@ -7,7 +8,8 @@ export function listHosts(ingress: Ingress | null): string[] {
   if (ingress === null) return [];
   // Treat an Ingress without rules like a rule without a host, because its default backend receives all traffic.
   const { rules = [{}] } = ingress.spec ?? {};
-  return rules.map(({ host = "" }) => host);
+  // Only a forged host has more than 253 characters, and a Set of very long strings takes quadratic time.
+  return rules.map(({ host = "" }) => toText(host).slice(0, 253));
 }
 
 /**

@@ -11,8 +11,9 @@ note: |
   `nginx.ingress.kubernetes.io/server-alias`. With some controllers, such as Contour, an Ingress that has both rules and
   a `defaultBackend` also receives traffic for unknown hosts.
 
-  Because each request is compared with all existing Ingresses, an Ingress is limited to 1,000 rules. You should also
-  [limit the number of Ingresses](../../../docs/limits.md#cache-memory-usage).
+  Because each request is compared with all existing Ingresses, an Ingress is limited to 1,000 rules. Its cached
+  hosts then take at most 250 KiB. An Ingress that bypassed the limit keeps all its hosts, in at most 1.5 MiB.
+  You should also [limit the number of Ingresses](../../../docs/limits.md#cache-memory-usage).
 existing:
   - apiVersion: v1
     kind: Namespace

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import plugin from "./ingress-hosts.ts";
 
-const namespaces = ["shop", "search"].map((name) => ({
+const namespaces = ["shop", "search", "lab"].map((name) => ({
   apiVersion: "v1",
   kind: "Namespace",
   metadata: { name },
@@ -14,7 +14,8 @@ const ingress = (namespace: string, ...hosts: (string | undefined)[]) => ({
   metadata: { name: "web", namespace },
   spec: { rules: hosts.map((host) => (host === undefined ? {} : { host })) },
 });
-const objects = [...namespaces, ingress("shop", "shop.example.com", "*.shop.example.com")];
+const padded = ingress("lab", ...Array.from({ length: 1_001 }, (_, index) => `${index}.lab.example`));
+const objects = [...namespaces, ingress("shop", "shop.example.com", "*.shop.example.com"), padded];
 const field = "spec.rules";
 
 PluginTester.run(plugin, {
@@ -66,6 +67,11 @@ PluginTester.run(plugin, {
       ),
       field,
       message: "must have at most 1000 rules: use several Ingresses",
+    },
+    {
+      name: "the last host of an Ingress that is over the limit",
+      request: creates(ingress("search", "1000.lab.example")),
+      message: "1000.lab.example belongs to the Ingress web in namespace lab",
     },
     {
       name: "a rule without a host",

@@ -30,7 +30,8 @@ export default definePlugin({
     [INGRESSES]: (ingress) => ({
       name: ingress.metadata.name,
       namespace: ingress.metadata.namespace,
-      hosts: listHosts(ingress),
+      // An Ingress that skipped the policy can exceed MAX_RULES. As one string, its hosts still need little memory.
+      hosts: [...new Set(listHosts(ingress))].join(","),
     }),
   },
   checkConfig({ sharedHosts }) {
@@ -48,8 +49,9 @@ export default definePlugin({
         return deny(`must have at most ${MAX_RULES} rules: use several Ingresses`, { field });
       }
       const isExclusive = (host: string) => !config.sharedHosts.some((pattern) => matchesGlob(pattern, host));
-      const oldHostSet = new Set(oldHosts);
-      const addedHosts = hosts.filter((host) => !oldHostSet.has(host) && isExclusive(host));
+      const newHosts = new Set(hosts);
+      for (const host of oldHosts) newHosts.delete(host);
+      const addedHosts = hosts.filter((host) => newHosts.has(host) && isExclusive(host));
       if (addedHosts.length === 0) return;
       if (addedHosts.includes("")) {
         return deny("set a host, otherwise the Ingress receives traffic for all hosts", { field });
@@ -60,11 +62,11 @@ export default definePlugin({
       const siblings = object.metadata.ownerReferences?.length
         ? ingresses.filter((ingress) => ingress.namespace === namespace && ingress.name !== object.metadata.name)
         : [];
-      const ownHosts = new Set(siblings.flatMap((ingress) => ingress.hosts));
+      const ownHosts = new Set(siblings.flatMap((ingress) => ingress.hosts.split(",")));
       const findOverlap = createOverlapFinder(addedHosts.filter((host) => !ownHosts.has(host)));
       for (const { name, namespace: owner, hosts: otherHosts } of ingresses) {
         if (owner === namespace) continue;
-        const host = findOverlap(otherHosts.filter(isExclusive));
+        const host = findOverlap(otherHosts.split(",").filter(isExclusive));
         if (host === undefined) continue;
         return deny(`${host} belongs to the Ingress ${name} in namespace ${owner}`, { field });
       }

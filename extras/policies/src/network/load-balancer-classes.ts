@@ -1,4 +1,5 @@
 import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 
 export default definePlugin({
   name: "load-balancer-classes",
@@ -40,7 +41,7 @@ export default definePlugin({
           : config.classes.some((pattern) => matchesGlob(pattern, className ?? ""));
       if (isAllowed) return;
       const alternatives = config.classes.join(", ") || "another type of Service";
-      deny(`${className ?? "a Service without a class"} is not allowed: use ${alternatives}`, {
+      deny(`${toText(className ?? "a Service without a class")} is not allowed: use ${alternatives}`, {
         field: "spec.loadBalancerClass",
       });
     },

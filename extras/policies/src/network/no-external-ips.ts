@@ -1,7 +1,10 @@
 import { BlockList, isIP } from "node:net";
 import { type ConfigurationIssue, definePlugin } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 
 const ADDRESS_BITS = { ipv4: 32, ipv6: 128 };
+/** V8 hashes longer strings by their length only. */
+const MAX_LENGTH = 16_383;
 /** An address with an optional prefix length, such as `192.0.2.0/24`. */
 const RANGE = /^([^/]+)(?:[/](\d+))?$/;
 
@@ -47,10 +50,14 @@ export default definePlugin({
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
     handle({ object, oldObject }, { state: allowlists, deny }) {
-      const oldIps = new Set(oldObject?.spec?.externalIPs);
-      for (const [index, ip] of (object.spec?.externalIPs ?? []).entries()) {
+      const ips = (object.spec?.externalIPs ?? []).map(toText);
+      // Leave out what can't be an address, because a Set of very long strings takes quadratic time.
+      const newIps = new Set(ips.filter((ip) => ip.length <= MAX_LENGTH));
+      for (const ip of oldObject?.spec?.externalIPs ?? []) newIps.delete(ip);
+      for (const [index, ip] of ips.entries()) {
         const family = getFamily(ip);
-        if (oldIps.has(ip) || allowlists[family].check(ip, family)) continue;
+        const isOld = ip.length <= MAX_LENGTH && !newIps.has(ip);
+        if (isOld || allowlists[family].check(ip, family)) continue;
         deny(`${ip} is not allowed: use a Service of type LoadBalancer, or an Ingress`, {
           field: `spec.externalIPs[${index}]`,
         });

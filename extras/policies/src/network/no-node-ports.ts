@@ -7,7 +7,8 @@ function countForbiddenNodePorts({ spec }: Service, { allowLoadBalancers }: { al
   const isForbidden = spec?.type === "NodePort" || (spec?.type === "LoadBalancer" && !allowLoadBalancers);
   if (!isForbidden) return 0;
   const isAllocated = spec.type === "NodePort" || spec.allocateLoadBalancerNodePorts !== false;
-  return isAllocated ? Math.max(ports.length, 1) : ports.filter(({ nodePort }) => nodePort).length;
+  const count = ports.filter(({ nodePort }) => isAllocated || nodePort).length;
+  return isAllocated ? Math.max(count, 1) : count;
 }
 
 export default definePlugin({

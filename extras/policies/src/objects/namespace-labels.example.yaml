@@ -3,6 +3,8 @@ config:
 note: |
   Labels are copied when a Pod is created, so relabeling a namespace doesn't affect its existing Pods. Anyone who can
   update `pods` or `pods/status` can remove the labels afterward.
+
+  The cache takes less than 1 KiB per namespace for each of `labels`.
 namespaceLabels: { team: shop, cost-center: "4711" }
 changed:
   - apply:

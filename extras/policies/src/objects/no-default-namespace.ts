@@ -1,4 +1,5 @@
 import { definePlugin } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 
 /** Kubernetes' own components: the control plane, the kubelets, and the service accounts in kube-system. */
 const SYSTEM_USER =
@@ -27,8 +28,8 @@ export default definePlugin({
       // Allow dependents, because objects that predate the policy still need their Pods, certificates and the like.
       if (object.metadata.ownerReferences?.length) return;
       // Helm stores each revision in a new Secret, so releases that predate the policy need this to be upgraded.
-      if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata.name ?? "")) return;
-      if (HELM_HOOK.test(object.metadata.annotations?.["helm.sh/hook"] ?? "")) return;
+      if (object.kind === "Secret" && HELM_UPGRADE.test(toText(object.metadata.name ?? ""))) return;
+      if (HELM_HOOK.test(toText(object.metadata.annotations?.["helm.sh/hook"] ?? ""))) return;
       deny("objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace");
     },
   },

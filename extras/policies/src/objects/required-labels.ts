@@ -1,4 +1,5 @@
 import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 import { LABEL_KEY, LABELLED_RESOURCE } from "./schemas.ts";
 
 /** Objects that Kubernetes creates in every namespace, without labels. */
@@ -56,7 +57,7 @@ export default definePlugin({
     exemptUsernames: ["system:serviceaccount:kube-system:namespace-controller"],
     handle(request, { config, deny }) {
       const { object } = request;
-      if (BUILT_IN_OBJECTS.includes(`${object.kind} ${object.metadata.name}`)) return;
+      if (BUILT_IN_OBJECTS.includes(`${toText(object.kind)} ${toText(object.metadata.name)}`)) return;
       for (const [label, allowed] of Object.entries(config.labels)) {
         const value = getLabel(object.metadata.labels, label);
         // Skip unchanged labels, so that objects that predate the policy can still be updated.
@@ -64,7 +65,7 @@ export default definePlugin({
         // An empty value has to be listed explicitly, so `*` doesn't match it.
         if (value === "" && allowed.includes("")) continue;
         if (value && allowed.some((pattern) => matchesGlob(pattern, value))) continue;
-        const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;
+        const problem = value ? `${toText(value)} is not allowed` : `the label ${label} is missing`;
         const values = allowed.includes("*") ? "any value" : allowed.join(" or ");
         deny(`${problem}: set ${values}`, { field: `metadata.labels["${label}"]` });
       }

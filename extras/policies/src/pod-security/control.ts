@@ -1,5 +1,6 @@
 import type { DeepReadonly, Kinds } from "@gatewright/core";
 import { listContainers } from "../containers.ts";
+import { toText } from "../shapes.ts";
 
 export type Pod = DeepReadonly<Kinds["v1/pods"]>;
 
@@ -38,7 +39,7 @@ export function forbid(field: string, value: unknown): Violation[] {
 /** Returns a violation if a field is set to a value that isn't allowed. */
 export function allowOnly(field: string, value: string | undefined, allowed: readonly string[]): Violation[] {
   if (!value || allowed.includes(value)) return [];
-  return [{ field, message: `does not allow ${value}, only ${allowed.join(", ")}` }];
+  return [{ field, message: `does not allow ${toText(value)}, only ${allowed.join(", ")}` }];
 }
 
 /**

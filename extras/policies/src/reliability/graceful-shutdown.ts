@@ -1,5 +1,6 @@
 import { definePlugin } from "@gatewright/core";
 import { type Container, listContainers } from "../containers.ts";
+import { toText } from "../shapes.ts";
 
 /** Marks a Pod whose grace period has already been extended. Its containers may define identical hooks themselves. */
 const EXTENDED_ANNOTATION = "gatewright.dev/graceful-shutdown";
@@ -12,9 +13,12 @@ const SLEEP_COMMAND = /\bsleep +(\d+)([smh]?)/g;
 /** Returns how long a container's preStop hook sleeps, either natively or with commands such as `sleep 1m`. */
 function getSleepSeconds({ lifecycle }: Container): number {
   const { sleep, exec } = lifecycle?.preStop ?? {};
-  const sleeps = (exec?.command?.join(" ") ?? "").matchAll(SLEEP_COMMAND);
-  const seconds = [...sleeps].map(([, time, unit]) => Number(time) * (SECONDS_PER_UNIT[unit || "s"] ?? 1));
-  return sleep?.seconds ?? seconds.reduce((sum, duration) => sum + duration, 0);
+  const command = exec?.command?.map(toText).join(" ") ?? "";
+  let seconds = 0;
+  for (const [, time, unit] of command.matchAll(SLEEP_COMMAND)) {
+    seconds += Number(time) * (SECONDS_PER_UNIT[unit || "s"] ?? 1);
+  }
+  return Number(toText(sleep?.seconds ?? seconds));
 }
 
 export default definePlugin({
@@ -42,12 +46,10 @@ export default definePlugin({
       // The time that the Pod needs on its own: its grace period, or its longest existing sleep if that is longer.
       const shutdownSeconds = listContainers({ spec }).reduce(
         (max, { container }) => Math.max(max, getSleepSeconds(container)),
-        spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_PERIOD_SECONDS,
+        Number(toText(spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_PERIOD_SECONDS)),
       );
       const withoutHook = (spec.containers ?? []).filter((container) => !container.lifecycle?.preStop);
-      for (const container of withoutHook) {
-        container.lifecycle = { ...container.lifecycle, preStop: { sleep: { seconds } } };
-      }
+      for (const container of withoutHook) (container.lifecycle ??= {}).preStop = { sleep: { seconds } };
       // Extend the grace period only once, even if the mutator is reinvoked after another one adds a sidecar.
       if (withoutHook.length === 0 || metadata.annotations?.[EXTENDED_ANNOTATION] !== undefined) return;
       (metadata.annotations ??= {})[EXTENDED_ANNOTATION] = `${seconds}s`;

@@ -1,4 +1,5 @@
 import { definePlugin, matchesGlob } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 
 export default definePlugin({
   name: "required-probes",
@@ -39,7 +40,7 @@ export default definePlugin({
         if (config.ignoredContainers.some((pattern) => matchesGlob(pattern, container.name))) continue;
         for (const probe of config.probes.filter((name) => container[name] === undefined)) {
           const field = `spec.containers[${index}].${probe}`;
-          deny(`the container ${container.name} needs this probe`, { field });
+          deny(`the container ${toText(container.name)} needs this probe`, { field });
         }
       }
     },

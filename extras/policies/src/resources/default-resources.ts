@@ -1,4 +1,5 @@
 import { definePlugin, findQuantityIssues, matchesGlob, parseQuantity } from "@gatewright/core";
+import { listKeys } from "../shapes.ts";
 import { QUANTITIES } from "./schemas.ts";
 
 const countLiterals = (pattern: string) => pattern.replaceAll("*", "").length;
@@ -38,7 +39,7 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { spec }, namespace }, { config: { namespaces } }) {
       // Skip Pods with Pod-level resources, which container defaults could exceed.
-      if (Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits }).length > 0) return;
+      if (listKeys(spec.resources?.requests).length + listKeys(spec.resources?.limits).length > 0) return;
       const patterns = Object.keys(namespaces).filter((pattern) => matchesGlob(pattern, namespace));
       // Later entries win, and the exact name comes last. The order of the keys doesn't count, because tools that
       // generate YAML often sort them. The merge is shallow, so `requests` and `limits` are each replaced as a whole.

@@ -1,4 +1,5 @@
 import { type DeepReadonly, definePlugin, type Kinds, type KubernetesObject } from "@gatewright/core";
+import { toText } from "../shapes.ts";
 
 /** These are exempt because they act on behalf of Deployments and autoscalers, which may predate the policy. */
 const SCALING_CONTROLLERS = [
@@ -10,7 +11,7 @@ const SCALING_CONTROLLERS = [
 /** Returns `maxSurge` of a Deployment, and 0 for other objects. */
 function getSurge(object: DeepReadonly<KubernetesObject> | null): { value: number; isPercent: boolean } {
   const spec = object?.spec as Kinds["apps/v1/deployments"]["spec"] | undefined;
-  const text = String(spec?.strategy?.rollingUpdate?.maxSurge ?? 0);
+  const text = toText(spec?.strategy?.rollingUpdate?.maxSurge ?? 0);
   return { value: Number.parseFloat(text), isPercent: text.endsWith("%") };
 }
 
@@ -43,7 +44,7 @@ export default definePlugin({
     handle({ object, oldObject }, { config: { maxReplicas }, deny }) {
       const key = object?.kind === "HorizontalPodAutoscaler" ? "maxReplicas" : "replicas";
       const getReplicas = (workload: DeepReadonly<KubernetesObject> | null) =>
-        Number((workload?.spec as Record<string, unknown> | undefined)?.[key] ?? 0);
+        Number(toText((workload?.spec as Record<string, number> | undefined)?.[key] ?? 0));
       const replicas = getReplicas(object);
       // Deny only an increase, so that a workload that predates the policy can still be updated or scaled down.
       if (replicas > maxReplicas && replicas > getReplicas(oldObject)) {
