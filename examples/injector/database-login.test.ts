@@ -22,6 +22,7 @@ const objects = [
   account("wrong-secret-type", "api-key"),
   secret("orders-db", "example.com/postgresql"),
   secret("api-key", "Opaque"),
+  { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "db", namespace: "default" }, data: { HOST: "other" } },
 ];
 const container = (name: string, env?: object[]) => ({ name, image: "shop", ...(env && { env }) });
 const pod = (serviceAccountName: string, spec = {}) => ({
@@ -34,6 +35,8 @@ const login = [
   { name: "PGHOST", valueFrom: { secretKeyRef: { name: "orders-db", key: "host" } } },
   { name: "PGPASSWORD", valueFrom: { secretKeyRef: { name: "orders-db", key: "password" } } },
 ];
+const withPrefix = (prefix: string) =>
+  pod("orders", { containers: [{ ...container("web"), envFrom: [{ prefix, configMapRef: { name: "db" } }] }] });
 const url = { name: "URL", value: "postgres://$(PGHOST)" };
 
 PluginTester.run(plugin, {
@@ -44,8 +47,14 @@ PluginTester.run(plugin, {
       name: "a container with a database of its own",
       request: creates(pod("orders", { containers: [container("web", [{ name: "PGHOST", value: "other" }])] })),
     },
+    { name: "a prefix that turns a key of envFrom into PGHOST", request: creates(withPrefix("PG")) },
   ],
   patches: [
+    {
+      name: "another prefix in envFrom",
+      request: creates(withPrefix("MY")),
+      patch: [{ op: "add", path: "/spec/containers/0/env", value: login }],
+    },
     {
       name: "references to the keys that the Secret has",
       request: creates(pod("orders")),

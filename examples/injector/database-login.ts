@@ -11,6 +11,7 @@ const SECRET_KEYS = {
   PGUSER: "username",
   PGPASSWORD: "password",
 };
+const VARIABLES = Object.keys(SECRET_KEYS);
 
 export default definePlugin({
   name: "database-login",
@@ -40,15 +41,18 @@ export default definePlugin({
       }
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
         // Skip a container with its own connection settings, which could send the password to a different database.
-        let hasOwnSettings = container.env?.some(({ name }) => Object.hasOwn(SECRET_KEYS, name));
+        let hasOwnSettings = container.env?.some(({ name }) => VARIABLES.includes(name));
         for (const { configMapRef, secretRef, prefix = "" } of container.envFrom ?? []) {
           if (hasOwnSettings) break;
           const { name = "", optional } = configMapRef ?? secretRef ?? {};
+          if (typeof name !== "string" || typeof prefix !== "string") throw new TypeError("envFrom is invalid");
           const source = `the ${configMapRef ? "ConfigMap" : "Secret"} "${name}" in envFrom`;
           try {
             const found = await cluster.get(configMapRef ? "v1/configmaps" : "v1/secrets", name, { namespace });
             if (found === undefined && !optional) return deny(`${source} does not exist: create it before the Pod`);
-            hasOwnSettings = found?.keys.some((key) => Object.hasOwn(SECRET_KEYS, prefix + key));
+            // Don't prepend the prefix to each key, because both can be large.
+            const names = VARIABLES.filter((variable) => variable.startsWith(prefix));
+            hasOwnSettings = names.some((variable) => found?.keys.includes(variable.slice(prefix.length)));
           } catch (error) {
             log.error({ err: error }, "cannot read a source of envFrom");
             return deny(`cannot read ${source}, which may set PGHOST: the webhook server's log has the cause`);

@@ -14,16 +14,22 @@ export default defineConversion({
       toHub(plan) {
         const { [TIME_ZONE_ANNOTATION]: timeZone, ...annotations } = plan.metadata.annotations ?? {};
         if (!plan.spec) return { ...plan, metadata: { annotations }, spec: undefined };
-        const { everyHours, ...spec } = plan.spec;
+        const { everyHours, ...spec } = expectMap(plan.spec);
         return { ...plan, metadata: { annotations }, spec: { ...spec, schedule: { everyHours, timeZone } } };
       },
       fromHub(plan) {
         // Always overwrite the annotation. Otherwise, a user of v2 could set it and bypass the field's validation.
         const annotations = { ...plan.metadata.annotations, [TIME_ZONE_ANNOTATION]: plan.spec?.schedule?.timeZone };
         if (!plan.spec) return { ...plan, metadata: { annotations }, spec: undefined };
-        const { schedule, ...spec } = plan.spec;
+        const { schedule, ...spec } = expectMap(plan.spec);
         return { ...plan, metadata: { annotations }, spec: { ...spec, everyHours: schedule?.everyHours } };
       },
     },
   },
 });
+
+/** Rejects a string or a list in a forged request. Spreading it would create a key for each character or item. */
+function expectMap<Value extends object>(value: Value): Value {
+  if (typeof value !== "object" || Array.isArray(value)) throw new TypeError("spec must be a map");
+  return value;
+}

@@ -1,4 +1,4 @@
-import { deepEqual } from "node:assert/strict";
+import { deepEqual, throws } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { assertRoundTrip, convertObject, creates, PluginTester, updates } from "@gatewright/testing";
@@ -64,6 +64,13 @@ describe("the conversion of BackupPlans", () => {
 
   it("moves everyHours to the schedule", () => {
     deepEqual(convertObject(conversion, v1, "v2").spec, plan({ keep: 3 }).spec);
+  });
+
+  it("rejects a forged spec instead of expanding it", () => {
+    for (const spec of ["abc", [1]]) {
+      throws(() => convertObject(conversion, { ...v1, spec }, "v2"), /spec must be a map/);
+      throws(() => convertObject(conversion, { ...plan(), spec }, "v1"), /spec must be a map/);
+    }
   });
 
   it("preserves all fields in a round trip", () => {

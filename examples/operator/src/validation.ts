@@ -25,7 +25,8 @@ export default definePlugin({
   ],
 });
 
-function isTimeZone(timeZone: string): boolean {
+function isTimeZone(timeZone: unknown): boolean {
+  if (typeof timeZone !== "string") return false;
   try {
     Intl.DateTimeFormat("en", { timeZone });
     return true;

@@ -17,10 +17,11 @@ export default definePlugin({
     on: { "example.com/v1/databases": ["CREATE", "UPDATE"] },
     handle({ object, oldObject }, { deny }) {
       const { tier, replicas = 1 } = object.spec ?? {};
-      if (tier !== "production" || replicas >= 3) return;
+      const { tier: oldTier, replicas: oldReplicas = 1 } = oldObject?.spec ?? {};
+      if (tier !== "production") return;
       // The operator must be able to update older Databases, for example to remove its finalizer.
-      const oldSpec = oldObject?.spec;
-      if (oldSpec?.tier === tier && replicas >= (oldSpec.replicas ?? 1)) return;
+      const minimum = oldTier === tier && typeof oldReplicas === "number" ? Math.min(oldReplicas, 3) : 3;
+      if (typeof replicas === "number" && replicas >= minimum) return;
       deny("a production database needs at least 3 replicas", { field: "spec.replicas" });
     },
   },

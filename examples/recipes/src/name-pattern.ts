@@ -10,7 +10,8 @@ export default definePlugin({
     on: { "v1/namespaces": ["CREATE"] },
     exemptUsernames: SYSTEM_CONTROLLERS,
     handle({ object }, { deny }) {
-      if (PATTERN.test(object.metadata.name ?? "")) return;
+      const { name } = object.metadata;
+      if (typeof name === "string" && PATTERN.test(name)) return;
       deny("must be TEAM-dev, TEAM-staging or TEAM-prod, with an optional suffix: shop-dev-2", {
         field: "metadata.name",
       });

@@ -30,6 +30,8 @@ function getDenial({ kind, metadata }: DeepReadonly<KubernetesObject>, user: Dee
   if (user.groups?.includes("on-call")) return undefined;
   const { name = "", namespace = "", annotations } = metadata;
   const id = annotations?.[TRACKING_ID];
+  // A forged request can have nested lists here, which are very expensive to convert to text.
+  if ([kind, namespace, name].some((text) => typeof text !== "string")) throw new TypeError("expected a string");
   // Like Argo CD, ignore a copied object that still has the original's tracking ID.
   if (!id?.endsWith(`/${kind}:${namespace}/${name}`)) return undefined;
   const [application = ""] = id.split(":");

@@ -6,14 +6,20 @@ const NAMESPACE = "host-reservations";
 /** Concurrent requests for one host conflict with each other, and each conflict uses up an attempt. */
 const MAX_ATTEMPTS = 50;
 
-function getHosts(ingress: DeepReadonly<Kinds[typeof INGRESSES]> | null): string[] {
-  return ingress?.spec.rules?.flatMap(({ host }) => host ?? []) ?? [];
+function getHosts(ingress: DeepReadonly<Kinds[typeof INGRESSES]> | null): Set<string> {
+  const hosts = new Set<string>();
+  for (const { host } of ingress?.spec.rules ?? []) {
+    // The API server has already rejected an invalid host, so only a forged request can have one.
+    if (typeof host === "string" && host !== "" && host.length <= 253) hosts.add(host);
+  }
+  return hosts;
 }
 
 const reads = {
   [INGRESSES]: (ingress: DeepReadonly<Kinds[typeof INGRESSES]>) => ({
     owner: ingress.metadata.namespace,
-    hosts: getHosts(ingress),
+    // One string needs much less memory than a list, which users could pad with short hosts.
+    hosts: [...getHosts(ingress)].join(","),
   }),
   "v1/configmaps": {
     namespaces: [NAMESPACE],
@@ -74,12 +80,12 @@ export default definePlugin({
     async handle(request, { cluster, deny }) {
       const field = "spec.rules";
       // Only new hosts count, so that old duplicates can still be updated.
-      const added = new Set(getHosts(request.object));
+      const added = getHosts(request.object);
       for (const host of getHosts(request.oldObject)) added.delete(host);
       if (added.size === 0) return;
       for (const { owner, hosts } of await cluster.list(INGRESSES)) {
         if (owner === request.namespace) continue;
-        const host = hosts.find((candidate) => added.has(candidate));
+        const host = hosts.split(",").find((candidate) => added.has(candidate));
         if (host !== undefined) return deny(`${host} belongs to another namespace`, { field });
       }
       // Sort the hosts, so that two requests for the same ones can't each reserve half of them.
