@@ -68,3 +68,20 @@ describe("matchesLabelSelector(selector, labels)", () => {
     expect(matchesLabelSelector({ matchLabels: null, matchExpressions: null } as never, {})).to.equal(true);
   });
 });
+
+describe("label selectors from users", () => {
+  it("matches nothing with a string or a list in the wrong place", () => {
+    for (const selector of [
+      { matchLabels: "a" },
+      { matchLabels: ["a"] },
+      { matchExpressions: [{ key: [["0"]], operator: "Exists" }] },
+      { matchExpressions: [{ key: "0", operator: "In", values: "abc" }] },
+    ]) {
+      expect(matchesLabelSelector(selector as never, { 0: "a" }), JSON.stringify(selector)).to.equal(false);
+    }
+  });
+
+  it("parses a selector with half a million requirements", () => {
+    expect(parseLabelSelector(`${"a,".repeat(500_000)}b in (c, d)`)({ a: "", b: "d" })).to.equal(true);
+  });
+});

@@ -57,7 +57,13 @@ export function matchesLabelSelector(
 ): boolean {
   // A mutator gets objects before their validation, so the selector and its fields can be null.
   if (selector === undefined || selector === null) return false;
-  return matchesLabels([...toEqualities(selector.matchLabels ?? {}), ...(selector.matchExpressions ?? [])], labels);
+  const matchLabels = selector.matchLabels ?? {};
+  // In a string or a list, each character or item would become a key.
+  if ((typeof matchLabels === "string" || Array.isArray(matchLabels)) && matchLabels.length > 0) return false;
+  return (
+    Object.keys(matchLabels).every((key) => matchesLabels([createEquality(key, matchLabels[key] as string)], labels)) &&
+    matchesLabels([...(selector.matchExpressions ?? [])], labels)
+  );
 }
 
 /** Returns the `matchLabels` and `matchExpressions` of a selector as one list. @internal */
@@ -127,6 +133,8 @@ export function findLabelSelectorIssues(selector: string, path: ConfigurationIss
  */
 export function matchesLabels(requirements: readonly LabelRequirement[], labels: Labels): boolean {
   return requirements.every(({ key, operator, values = [] }) => {
+    // Converting nested lists to a key, or searching one string in another, can take quadratic time.
+    if (Array.isArray(key) || typeof values === "string") return false;
     const value = labels && Object.hasOwn(labels, key) ? labels[key] : undefined;
     switch (operator) {
       case "In":
@@ -165,7 +173,19 @@ function parseRequirements(selector: string): LabelRequirement[] {
 /** Splits a label selector into its requirements, at each comma that is not between parentheses. */
 function splitSelector(selector: string): string[] {
   if (selector.trim() === "") return [];
-  return selector.split(/,(?![^(]*\))/).map((part) => part.trim());
+  const parts: string[] = [];
+  let end = selector.length;
+  let isInList = false;
+  // Scan backward, because looking ahead from each comma would take quadratic time.
+  for (let index = end - 1; index >= 0; index--) {
+    const character = selector[index];
+    if (character === "(" || character === ")") isInList = character === ")";
+    if (character !== "," || isInList) continue;
+    parts.push(selector.slice(index + 1, end).trim());
+    end = index;
+  }
+  parts.push(selector.slice(0, end).trim());
+  return parts.reverse();
 }
 
 function parseRequirement(text: string, selector: string): LabelRequirement {

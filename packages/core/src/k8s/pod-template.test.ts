@@ -152,3 +152,18 @@ describe("createPod(statefulSet)", () => {
     expect(JSON.stringify(getVolumes(["data"], [], "x".repeat(10_000)))).to.have.length.below(200);
   });
 });
+
+describe("createPod(workload) for a forged template", () => {
+  it("drops labels and annotations that aren't maps", () => {
+    const template = { metadata: { labels: "text", annotations: ["item"] } };
+    const { metadata } = createPod({ kind: "Deployment", metadata: { name: "web" }, spec: { template } });
+    expect(metadata).not.to.have.any.keys("labels", "annotations");
+  });
+});
+
+describe("isFromPodTemplate(request) for a forged generateName", () => {
+  it("doesn't convert a list to text", () => {
+    const metadata = { name: "web-xxxxx", generateName: [["web-"]] as never };
+    expect(isFromPodTemplate({ dryRun: true, object: { metadata } })).to.equal(false);
+  });
+});

@@ -161,7 +161,7 @@ export function isFromPodTemplate(request: {
   } | null;
 }): boolean {
   const { name, generateName, labels } = request.object?.metadata ?? {};
-  if (request.dryRun !== true || generateName === undefined) return false;
+  if (request.dryRun !== true || typeof generateName !== "string") return false;
   // Recognize a StatefulSet's Pod by the placeholder in its revision label, because its name has none.
   return name === toGeneratedName(generateName) || labels?.[REVISION_LABEL] === `${generateName}${TEMPLATE_HASH}`;
 }
@@ -172,7 +172,11 @@ export function createPod(workload: AdmissionObject): AdmissionObject {
   const { apiVersion, kind, metadata: { name: explicitName, generateName, namespace, uid } = {} } = workload;
   const name = asString(explicitName) || toGeneratedName(asString(generateName));
   const { metadata, spec = {} } = getPodTemplate(workload) ?? {};
-  const { labels, annotations, finalizers } = asRecord(metadata);
+  const { finalizers } = asRecord(metadata);
+  // Plugins rely on these being maps. Listing a forged string would turn each of its characters into a key.
+  const [labels, annotations] = ["labels", "annotations"]
+    .map((field) => asRecord(metadata)[field])
+    .map((map) => (isRecord(map) ? map : undefined));
   // The owner is the workload itself, because the ReplicaSet of a Deployment does not exist yet.
   const owner = { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
   const podName = getPodName(workload, name);
@@ -182,7 +186,7 @@ export function createPod(workload: AdmissionObject): AdmissionObject {
     metadata: {
       ...podName,
       namespace,
-      labels: kind === "StatefulSet" ? { ...asRecord(labels), [REVISION_LABEL]: `${name}-${TEMPLATE_HASH}` } : labels,
+      labels: kind === "StatefulSet" ? { ...labels, [REVISION_LABEL]: `${name}-${TEMPLATE_HASH}` } : labels,
       annotations,
       finalizers,
       ownerReferences: [owner],

@@ -1,3 +1,4 @@
+import { mock } from "node:test";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { findQuantityIssues, parseQuantity, toQuantity } from "./quantity.ts";
@@ -13,6 +14,20 @@ describe("parseQuantity(quantity)", () => {
   it("wraps an exponent at 32 bits, as the API server does", () => {
     const quantities = ["1e-4294967284", "1e4294967299", "1.25e-2147483648", "1.5e-3"];
     expect(quantities.map(parseQuantity)).to.deep.equal([1e12, 1_000, Infinity, 0.0015]);
+  });
+
+  it("reads only the last digits of a long exponent", () => {
+    const parse = mock.method(globalThis, "BigInt");
+    try {
+      expect(parseQuantity(`1e-${"7".repeat(1_000)}${"0".repeat(31)}3`)).to.equal(0.001);
+      expect(parse.mock.calls.filter((call) => String(call.arguments[0]).length > 32)).to.have.length(0);
+    } finally {
+      parse.mock.restore();
+    }
+  });
+
+  it("doesn't convert a list to text", () => {
+    expect(parseQuantity([["5"]])).to.equal(undefined);
   });
 
   it("accepts a sign, which the API server does not remove", () => {

@@ -48,3 +48,11 @@ describe("formatWorkload(request): string | undefined", () => {
     expect(formatWorkload(request)).to.equal("DaemonSet shop/logs");
   });
 });
+
+describe("formatWorkload(request) for a forged label", () => {
+  it("doesn't convert a list to text", () => {
+    expect(formatWorkload(podOf("ReplicaSet", "web-1", { "pod-template-hash": [["1"]] }))).to.equal(
+      "ReplicaSet shop/web-1",
+    );
+  });
+});

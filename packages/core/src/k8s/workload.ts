@@ -68,7 +68,9 @@ function inferDeployment(
   labels: NonNullable<AdmissionObject["metadata"]>["labels"],
 ): Workload | undefined {
   for (const { label, apiVersion, kind } of HASH_LABELS) {
-    const suffix = `-${labels?.[label]}`;
+    const hash = labels?.[label];
+    if (typeof hash !== "string") continue;
+    const suffix = `-${hash}`;
     if (!replicaSet.endsWith(suffix) || replicaSet === suffix) continue;
     return { apiVersion, kind, name: replicaSet.slice(0, -suffix.length) };
   }
