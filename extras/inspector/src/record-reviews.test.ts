@@ -222,6 +222,21 @@ describe("recordReviews(options, record)", () => {
     expect(JSON.stringify(review).length).to.be.below(100_000);
   });
 
+  it("keeps a shortened review small, whichever of its fields is large", async () => {
+    const text = "x".repeat(1_000_000);
+    const base = creates("Pod", "pods", { apiVersion: text, kind: [text], metadata: { name: { text } } });
+    const kind = { group: text, version: "v1", kind: "Pod", text };
+    const [review] = await record({
+      ...base,
+      name: text,
+      subResource: text,
+      kind,
+      resource: { ...base.resource, text },
+    } as never);
+    expect(review?.isShortened).to.equal(true);
+    expect(JSON.stringify(review).length).to.be.below(20_000);
+  });
+
   it("shortens or skips concurrent reviews once the first has used up the CPU budget", async () => {
     const allStarted = Promise.withResolvers<void>();
     const waits = definePlugin({

@@ -202,3 +202,15 @@ describe("createRedactor()", () => {
     });
   });
 });
+
+describe("the redaction of a huge map", () => {
+  it("reads no values beyond its limit", () => {
+    const map = {
+      first: "x".repeat(4_000_000),
+      get second() {
+        throw new Error("was read");
+      },
+    };
+    expect(() => createRedactor().collect(map)).to.throw(RangeError, "too complex");
+  });
+});

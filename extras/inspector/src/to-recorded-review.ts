@@ -8,7 +8,7 @@ const MAX_REVIEW_LENGTH = 1_000_000;
 
 // Limits for a review that is recorded without its objects.
 const MAX_SHORT_FINDINGS = 20;
-const MAX_SHORT_MESSAGE_LENGTH = 1_000;
+const MAX_SHORT_TEXT_LENGTH = 1_000;
 
 /** What the recorder captures while a plugin's handler runs. */
 export interface PluginCall {
@@ -114,9 +114,9 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
     redactedFindings ?? listFindings(outcome).map(({ plugin, kind }) => ({ plugin, kind, message: "(not recorded)" }));
   const toStub = (object: AdmissionRequest["object"]) =>
     object && {
-      apiVersion: object.apiVersion ?? "",
-      kind: object.kind ?? "",
-      metadata: { name: object.metadata?.name ?? "" },
+      apiVersion: shorten(object.apiVersion),
+      kind: shorten(object.kind),
+      metadata: { name: shorten(object.metadata?.name) },
     };
   const { uid, kind, resource, subResource, name, namespace, operation, userInfo } = request;
   return {
@@ -129,19 +129,23 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
     isShortened: true,
     request: {
       uid,
-      kind,
-      resource,
+      kind: { group: shorten(kind.group), version: shorten(kind.version), kind: shorten(kind.kind) },
+      resource: {
+        group: shorten(resource.group),
+        version: shorten(resource.version),
+        resource: shorten(resource.resource),
+      },
       operation,
       userInfo: { username: userInfo.username ?? "" },
       object: toStub(request.object),
       oldObject: toStub(request.oldObject),
-      ...(subResource !== undefined && { subResource }),
-      ...(name !== undefined && { name }),
+      ...(subResource !== undefined && { subResource: shorten(subResource) }),
+      ...(name !== undefined && { name: shorten(name) }),
       ...(namespace !== undefined && { namespace }),
     },
     findings: findings
       .slice(0, MAX_SHORT_FINDINGS)
-      .map((finding) => ({ ...finding, message: finding.message.slice(0, MAX_SHORT_MESSAGE_LENGTH) })),
+      .map((finding) => ({ ...finding, message: shorten(finding.message) })),
     patch: [],
     plugins: plugins.map((plugin) => ({
       name: plugin.name,
@@ -150,6 +154,11 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
       reads: [],
     })),
   };
+}
+
+/** Keeps a short review small, whichever size or type a field has in the request. */
+function shorten(text: unknown): string {
+  return typeof text === "string" ? text.slice(0, MAX_SHORT_TEXT_LENGTH) : "";
 }
 
 function listFindings({ denials, errors, warnedBy = [], unenforced }: Outcome): RecordedFinding[] {
