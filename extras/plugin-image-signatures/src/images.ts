@@ -38,6 +38,8 @@ export function normalizeHost(host: string): string {
 
 /** Parses an image reference as the container runtime does. Returns undefined if the reference is invalid. */
 export function parseImage(reference: string): Image | undefined {
+  // A forged review can have nested lists here, which take quadratic time to convert to text.
+  if (typeof reference !== "string") return undefined;
   // Reject image ids, which the runtime resolves to any image on the node, whatever its registry.
   if (reference.length > MAX_REFERENCE_LENGTH || IMAGE_ID.test(reference)) return undefined;
   const [name = "", digest, ...extraDigests] = reference.split("@");

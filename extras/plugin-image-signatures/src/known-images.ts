@@ -76,7 +76,8 @@ export function getAnnotationName(digest: string): string {
 /** Returns the encoded signature that a Pod has for a digest. */
 export function readAnnotation({ metadata }: Pod, digest: string): string | undefined {
   const value = metadata.annotations?.[getAnnotationName(digest)];
-  return value && value.length <= MAX_ANNOTATION_LENGTH ? value : undefined;
+  // The length of a forged list says nothing about its size.
+  return typeof value === "string" && value !== "" && value.length <= MAX_ANNOTATION_LENGTH ? value : undefined;
 }
 
 /** Compresses a signature for an annotation. Throws if the signature is too large. */

@@ -4,11 +4,14 @@ import { RegistryError } from "./registry.ts";
 /** Bounds memory use, because a running lookup holds up to 4 MiB. */
 const MAX_RUNNING = 32;
 const MAX_RUNNING_PER_NAMESPACE = 8;
+/** Bounds memory use too, because each small review can add 64 lookups. */
+const MAX_WAITING = 4_096;
 
 /** A query to a registry: for the digest of a tag, or for the signatures of a digest. */
 interface Lookup {
   readonly namespace: string;
   readonly start: () => void;
+  readonly giveUp: () => void;
 }
 
 /** Limits the number of concurrent lookups, in total and per namespace. */
@@ -16,16 +19,15 @@ export class LookupQueue {
   readonly #running = new Set<Lookup>();
   readonly #waiting = new Set<Lookup>();
 
-  /** Runs a lookup when the limits allow it. Rejects with a RegistryError if it cannot start before the deadline. */
+  /** Runs a lookup when the limits allow it. Rejects with a RegistryError if it cannot start in time. */
   run<Result>(namespace: string, deadline: number, lookUp: () => Promise<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(
-        () => {
-          this.#waiting.delete(lookup);
-          reject(new RegistryError("too many other images are waiting for a registry"));
-        },
-        Math.max(0, deadline - Date.now()),
-      );
+      const giveUp = () => {
+        clearTimeout(timer);
+        this.#waiting.delete(lookup);
+        reject(new RegistryError("too many other images are waiting for a registry"));
+      };
+      const timer = setTimeout(giveUp, Math.max(0, deadline - Date.now()));
       const finish = () => {
         this.#running.delete(lookup);
         for (const next of this.#waiting) this.#startIfAllowed(next);
@@ -34,9 +36,11 @@ export class LookupQueue {
         clearTimeout(timer);
         lookUp().finally(finish).then(resolve, reject);
       };
-      const lookup = { namespace, start };
+      const lookup = { namespace, start, giveUp };
       this.#waiting.add(lookup);
       this.#startIfAllowed(lookup);
+      // Drop the oldest lookup instead of this one, so that a namespace that fills the queue can't lock out the others.
+      if (this.#waiting.size > MAX_WAITING) this.#waiting.values().next().value?.giveUp();
     });
   }
 
