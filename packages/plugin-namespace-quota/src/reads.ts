@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import type { Cluster, ClusterError, DeepReadonly, KeptOf, Kinds, ObjectMeta } from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
 import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
@@ -9,6 +10,10 @@ export const LEASE_NAME = "gatewright-namespace-quota";
 
 const ACCESS_DENIED_STATUSES = [401, 403];
 
+/** A quantity can have any number of digits. Longer ones are cached as the largest int64, so that they stay exceeded. */
+const MAX_QUANTITY_LENGTH = 64;
+const MAX_QUANTITY = "9223372036854775807";
+
 /** Returns whether this plugin wrote an object. The `instance` label marks Gatewright's own manifests instead. */
 function isManaged({ metadata: { labels } }: ManagedObject): boolean {
   return (
@@ -18,7 +23,27 @@ function isManaged({ metadata: { labels } }: ManagedObject): boolean {
 
 /** Returns the time at which an object was created, in milliseconds since the epoch, or NaN for a manifest. */
 export function getCreationTime(object: { readonly metadata?: DeepReadonly<ObjectMeta> } | null): number {
-  return Date.parse(object?.metadata?.creationTimestamp ?? "");
+  const timestamp = object?.metadata?.creationTimestamp;
+  // A forged review can have nested lists here, which take quadratic time to convert to text.
+  return typeof timestamp === "string" ? Date.parse(timestamp) : Number.NaN;
+}
+
+/** Identifies an object's `spec` without keeping it. In a namespace without a rule, users can write a huge one. */
+export function hashSpec(object: object): string {
+  return createHash("sha256")
+    .update(JSON.stringify(getSpec(object) ?? null))
+    .digest("base64");
+}
+
+/** Returns the quantities of those limits that a rule has. */
+function selectLimits(quantities: Readonly<Record<string, string | number>> | undefined, { rules }: Config) {
+  if (quantities === undefined) return undefined;
+  const selected: Record<string, string> = {};
+  for (const limit of rules.flatMap(({ quota }) => Object.keys(quota))) {
+    const quantity = quantities[limit]?.toString();
+    if (quantity !== undefined) selected[limit] = quantity.length > MAX_QUANTITY_LENGTH ? MAX_QUANTITY : quantity;
+  }
+  return selected;
 }
 
 /** Selects the fields of Namespaces, the managed ResourceQuotas and LimitRanges, and the Lease. */
@@ -36,8 +61,8 @@ export const reads = (config: Config) => ({
       hasOwner: Boolean(quota.metadata.ownerReferences?.length),
       createdAt: getCreationTime(quota),
       resourceVersion: quota.metadata.resourceVersion ?? "",
-      spec: quota.spec,
-      status: quota.status,
+      specHash: hashSpec(quota),
+      status: { hard: selectLimits(quota.status?.hard, config), used: selectLimits(quota.status?.used, config) },
     }),
   },
   "v1/limitranges": {
@@ -46,7 +71,7 @@ export const reads = (config: Config) => ({
       isManaged: isManaged(range),
       hasOwner: Boolean(range.metadata.ownerReferences?.length),
       createdAt: getCreationTime(range),
-      spec: range.spec,
+      specHash: hashSpec(range),
     }),
   },
   "coordination.k8s.io/v1/leases": {
@@ -73,7 +98,7 @@ export function ignoreAccessDenied(error: unknown): undefined {
 
 /** Returns whether a quota's usage is 0 for a resource with a built-in object, so the count has missed that object. */
 export function hasUncountedBuiltIn({ status }: ResourceQuota): boolean {
-  return Object.entries(status?.used ?? {}).some(([limit, used]) => used === "0" && countsBuiltIn(limit));
+  return Object.entries(status.used ?? {}).some(([limit, used]) => used === "0" && countsBuiltIn(limit));
 }
 
 export function getSpec(object: object | null): { readonly hard?: object } | undefined {

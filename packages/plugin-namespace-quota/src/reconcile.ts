@@ -4,7 +4,7 @@ import { type Config, coversCpuOrMemory, type Rule } from "./config.ts";
 import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
 import { isCreatedAfterInstallation, isYoung } from "./new-namespace.ts";
 import {
-  getSpec,
+  hashSpec,
   hasUncountedBuiltIn,
   type Kept,
   type Namespace,
@@ -40,7 +40,7 @@ export interface State {
   readonly reconcileTimer: SettleTimer;
   /** Runs on the API server's clock, which only requests show. */
   readonly reviewTimer: SettleTimer;
-  /** Maps the JSON of a desired spec to the form that the API server stores, for example with `1k` for `1000`. */
+  /** Maps the JSON of a desired spec to the hash of its stored form, which can differ, as in `1k` for `1000`. */
   readonly storedSpecs: Map<string, string>;
   /** The limits for which this process has logged that their CRD may be missing. */
   readonly reportedLimits: Set<string>;
@@ -127,11 +127,11 @@ async function syncObject(
   const desired = { apiVersion: "v1", kind: KINDS[resource], metadata, spec };
   if (existing) {
     const desiredJson = JSON.stringify(spec);
-    const isUpToDate = JSON.stringify(existing.spec) === state.storedSpecs.get(desiredJson);
+    const isUpToDate = existing.specHash === state.storedSpecs.get(desiredJson);
     // Also update to remove owner references, or the garbage collector would keep trying to delete the object.
     if (isUpToDate && !existing.hasOwner) return;
     const stored = await cluster.update<string>(resource, desired);
-    state.storedSpecs.set(desiredJson, JSON.stringify(getSpec(stored)));
+    state.storedSpecs.set(desiredJson, hashSpec(stored));
     return;
   }
   if (createdAt < state.startedAt) await throttleBackfill(cluster, signal);
@@ -147,7 +147,7 @@ async function syncObject(
  */
 async function throttleBackfill(cluster: QuotaCluster, signal: AbortSignal): Promise<void> {
   const quotas = await cluster.list("v1/resourcequotas");
-  const uncounted = quotas.filter(({ isManaged, status }) => isManaged && status?.hard === undefined);
+  const uncounted = quotas.filter(({ isManaged, status }) => isManaged && status.hard === undefined);
   if (uncounted.length > MAX_UNCOUNTED_QUOTAS) await setTimeout(THROTTLE_MS, undefined, { signal });
 }
 
@@ -178,7 +178,7 @@ async function fillMissingUsage(
   { status, resourceVersion }: ResourceQuota,
   { cluster, state, log }: Context,
 ): Promise<void> {
-  const { hard = {}, used = {} } = status ?? {};
+  const { hard = {}, used = {} } = status;
   const uncountedLimits = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
   if (uncountedLimits.length === 0) return;
   // Send all of `used`, because an apply removes the keys that only an earlier apply has set. The `resourceVersion`
