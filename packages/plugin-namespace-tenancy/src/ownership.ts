@@ -66,6 +66,10 @@ export function listTenants(namespace: NamespaceObject): Pick<OwnedNamespace, "o
 function parseNames(annotation: string, text: string | undefined): readonly string[] {
   const toError = (problem: string) => new Error(`annotation ${annotation} is invalid: ${problem}`);
   if (text === undefined) throw toError("it is missing");
+  // Limit the size, because every replica caches these annotations for all namespaces, and parses them in each review.
+  if (text.length > MAX_ANNOTATION_LENGTH) {
+    throw toError(`it has ${text.length} characters, but at most ${MAX_ANNOTATION_LENGTH} are allowed`);
+  }
   let names: unknown;
   try {
     names = JSON.parse(text);
@@ -80,10 +84,6 @@ function parseNames(annotation: string, text: string | undefined): readonly stri
   if (invalidName !== undefined) throw toError(`${quoteName(invalidName)} is not a valid user or group`);
   if (names.length > MAX_NAMES) {
     throw toError(`it has ${names.length} names, but at most ${MAX_NAMES} are allowed`);
-  }
-  // Limit the size, because every replica caches these annotations for all namespaces.
-  if (text.length > MAX_ANNOTATION_LENGTH) {
-    throw toError(`it has ${text.length} characters, but at most ${MAX_ANNOTATION_LENGTH} are allowed`);
   }
   return names as string[];
 }

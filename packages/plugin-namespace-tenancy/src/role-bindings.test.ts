@@ -126,6 +126,15 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     expect(await listApprovals()).to.deep.equal([]);
   });
 
+  it("reverts subjects that are too large to cache", async () => {
+    await createOwned("team-a", ["alice"]);
+    const padding = ["x".repeat(20_000)];
+    await create(ROLE_BINDINGS, roleBinding("team-a", padding, { name: "gatewright-owners", role: "admin" }));
+    await create(ROLE_BINDINGS, roleBinding("team-a", padding, { name: "gatewright-members", role: "edit" }));
+    await reconcile();
+    expect(await readBindings()).to.deep.equal(ofAlice);
+  });
+
   it("reverts drift in the RoleBindings, and writes nothing if there is none", async () => {
     await createOwned("team-a", ["alice"], ["bob"]);
     await reconcile();

@@ -1,13 +1,10 @@
 import type { ClusterError, DeepReadonly, Kinds, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
-import { getOwnership, isReserved, type Ownership, PREFIX } from "./ownership.ts";
-import { BINDING_NAMES, type Kept, ROLE_BINDINGS } from "./reads.ts";
+import { getOwnership, isReserved, type Ownership } from "./ownership.ts";
+import { BINDING_NAMES, FINALIZER, type Kept, ROLE_BINDINGS } from "./reads.ts";
 import type { State } from "./state.ts";
 
 const API_GROUP = "rbac.authorization.k8s.io";
-
-/** Keeps the RoleBindings of a terminating namespace while other finalizers may need its owners and members. */
-const FINALIZER = `${PREFIX}access`;
 
 /** Statuses with which the API server may reject a change to an oversized RoleBinding. */
 const OVERSIZED_STATUSES = [403, 413, 422, 500];
@@ -42,7 +39,7 @@ export async function reconcileRoleBindings(
   const isOwned = ownership.state === "owned" && !(await isReserved(name, context));
   if (ownership.state === "closed") log.warn(`namespace ${name} is closed: ${ownership.why}`);
   const bindings = await cluster.list(ROLE_BINDINGS, { namespace: name });
-  const finalizerCount = bindings.filter(({ finalizers }) => finalizers.includes(FINALIZER)).length;
+  const finalizerCount = bindings.filter(({ hasFinalizer }) => hasFinalizer).length;
   const mustKeepAccess = namespace.isTerminating && mayNeedTenants(namespace, finalizerCount);
   const reconcile = (tenantType: TenantType) => {
     const existing = bindings.find((binding) => binding.name === BINDING_NAMES[tenantType]);
@@ -69,14 +66,14 @@ async function reconcileBinding(
   if (existing?.terminating !== undefined) {
     // Remove unneeded finalizers, even those of users, because a deleted RoleBinding grants access until it's gone.
     const keepsFinalizer = needsFinalizer && hasCorrectRole;
-    const finalizers = existing.finalizers.filter((finalizer) => keepsFinalizer && finalizer === FINALIZER);
-    if (finalizers.length !== existing.finalizers.length) {
-      const metadata = { ...existing.terminating.metadata, finalizers };
-      await cluster.update(ROLE_BINDINGS, { ...existing.terminating, metadata });
+    const finalizers = keepsFinalizer && existing.hasFinalizer ? [FINALIZER] : [];
+    if (finalizers.length !== existing.finalizerCount) {
+      const binding = JSON.parse(existing.terminating) as RoleBinding;
+      await cluster.update(ROLE_BINDINGS, { ...binding, metadata: { ...binding.metadata, finalizers } });
       return;
     }
   }
-  const hasFinalizer = existing?.finalizers.includes(FINALIZER) ?? false;
+  const hasFinalizer = existing?.hasFinalizer ?? false;
   if (hasCorrectRole && hasSubjects(existing, names) && hasFinalizer === needsFinalizer) return;
   if (namespace.isTerminating) {
     // Only update in place, because the API server creates nothing in a terminating namespace.
@@ -87,7 +84,7 @@ async function reconcileBinding(
   if (existing !== undefined && (names.length === 0 || !hasCorrectRole)) {
     await cluster.delete(ROLE_BINDINGS, BINDING_NAMES[tenantType], { namespace: namespace.metadata.name });
     // The deletion triggers another reconcile, which removes the finalizers.
-    if (existing.finalizers.length > 0) return;
+    if (existing.finalizerCount > 0) return;
   }
   if (names.length > 0) await applyBinding(namespace, existing, desired, context);
 }
@@ -114,7 +111,8 @@ async function applyBinding(
     });
   } catch (error) {
     // Users could keep their access by making the RoleBinding too large to change. Delete it, so that it's recreated.
-    const revokesAccess = existing?.subjects.some((subject) => !names.includes(getSubjectName(subject, name)));
+    const revokesAccess =
+      existing && (existing.subjects?.some((subject) => !names.includes(getSubjectName(subject, name))) ?? true);
     if (revokesAccess && !namespace.isTerminating && OVERSIZED_STATUSES.includes((error as ClusterError).status)) {
       await cluster.delete(ROLE_BINDINGS, BINDING_NAMES[tenantType], { namespace: name });
     }
@@ -139,7 +137,8 @@ function mayNeedTenants({ remainingFinalizers }: Namespace, finalizerCount: numb
 }
 
 function hasSubjects(binding: KeptBinding | undefined, names: readonly string[]): boolean {
-  const subjectNames = binding?.subjects.map((subject) => getSubjectName(subject, binding.namespace)) ?? [];
+  if (binding === undefined) return names.length === 0;
+  const subjectNames = binding.subjects?.map((subject) => getSubjectName(subject, binding.namespace));
   return JSON.stringify(subjectNames) === JSON.stringify(names);
 }
 
@@ -166,7 +165,7 @@ function grantsConfiguredRole(
 ): boolean {
   // Check the kind too, because anybody can bind an empty Role with the same name.
   return (
-    name === BINDING_NAMES[tenantType] && roleRef.kind === "ClusterRole" && roleRef.name === clusterRoles[tenantType]
+    name === BINDING_NAMES[tenantType] && roleRef?.kind === "ClusterRole" && roleRef.name === clusterRoles[tenantType]
   );
 }
 
@@ -183,6 +182,8 @@ function toSubject(name: string): Subject {
  *   pkg/registry/rbac/validation/rule.go). A ClusterRoleBinding has none, and can't have such a subject
  */
 export function getSubjectName({ kind, name, namespace }: Subject, bindingNamespace = ""): string {
+  // Converting nested lists from a forged review to text would copy their content once for each level.
+  if (Array.isArray(name) || Array.isArray(namespace)) throw new TypeError("a subject's names must be strings");
   if (kind === "Group") return `group:${name}`;
   if (kind === "ServiceAccount") return `system:serviceaccount:${namespace || bindingNamespace}:${name}`;
   // Add a prefix, so that a user named `group:x` isn't mistaken for that group.

@@ -32,6 +32,7 @@ const HOST_CAPABILITIES = [
 ];
 
 type Fields = Readonly<Record<string, unknown>>;
+type Report = (access: string) => void;
 
 const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null;
 const asFields = (value: unknown): Fields => (isObject(value) ? value : {});
@@ -39,73 +40,81 @@ const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? v
 
 /** Returns a problem if a write adds host access to an object. Existing access can stay, so that it can be updated. */
 export function findHostAccessProblems(namespace: string, oldObject: unknown, object: unknown): Problem[] {
-  const after = countHostAccess(object);
-  if (after.size === 0) return [];
-  const before = countHostAccess(oldObject);
-  const added = [...after].filter(([access, count]) => count > (before.get(access) ?? 0)).map(([access]) => access);
-  if (added.length === 0) return [];
+  // A kind of access includes its value, so that changing a path or a port counts as new access.
+  const counts = new Map<string, number>();
+  visitHostAccess(object, (access) => counts.set(access, (counts.get(access) ?? 0) + 1));
+  if (counts.size === 0) return [];
+  // Only subtract, because an old object can be much larger than a new one.
+  visitHostAccess(oldObject, (access) => {
+    const count = counts.get(access);
+    if (count === 1) counts.delete(access);
+    else if (count !== undefined) counts.set(access, count - 1);
+  });
+  if (counts.size === 0) return [];
   const message =
-    `tenants may not add ${formatNames(added)} in namespace ${quoteName(namespace)}, because that affects other ` +
-    `tenants on the node. An administrator can allow it with the namespace label ${POD_SECURITY_LABEL}=privileged`;
+    `tenants may not add ${formatNames([...counts.keys()])} in namespace ${quoteName(namespace)}, ` +
+    "because that affects other tenants on the node. " +
+    `An administrator can allow it with the namespace label ${POD_SECURITY_LABEL}=privileged`;
   return [{ message }];
 }
 
-/** Counts each kind of access. A kind includes its value, so that changing a path or a port counts as new access. */
-function countHostAccess(object: unknown): Map<string, number> {
-  const counts = new Map<string, number>();
-  const count = (found: readonly string[]) => {
-    for (const access of found) counts.set(access, (counts.get(access) ?? 0) + 1);
-  };
+/** Reports each access in an object. It allocates little for a value, because an old object can have millions. */
+function visitHostAccess(object: unknown, report: Report): void {
+  const root = asFields(object);
   // Don't recurse, because a custom resource can be deep enough to overflow the stack.
-  const stack = Object.entries(asFields(object)).filter(([key]) => key !== "metadata" && key !== "status");
-  for (let entry = stack.pop(); entry !== undefined; entry = stack.pop()) {
-    const [key, value] = entry;
+  const keys = Object.keys(root).filter((key) => key !== "metadata" && key !== "status");
+  const values = keys.map((key) => root[key]);
+  const push = (key: string, value: unknown) => {
+    if (!isObject(value)) return;
+    keys.push(key);
+    values.push(value);
+  };
+  for (let key = keys.pop(); key !== undefined; key = keys.pop()) {
+    const value = values.pop();
     if (Array.isArray(value)) {
       // The items of a list get its key.
-      for (const item of value) if (isObject(item)) stack.push([key, item]);
+      for (const item of value) push(key, item);
     } else if (isObject(value)) {
       // A custom resource can have the fields of a Pod spec and of a container side by side.
-      if (Array.isArray(value["containers"])) count(listPodAccess(value));
-      if (CONTAINER_LISTS.includes(key) || typeof value["image"] === "string") count(listContainerAccess(value));
-      if (key === "volumes") count(listVolumeAccess(value));
-      for (const child in value) if (isObject(value[child])) stack.push([child, value[child]]);
+      if (Array.isArray(value["containers"])) visitPod(value, report);
+      if (CONTAINER_LISTS.includes(key) || typeof value["image"] === "string") visitContainer(value, report);
+      if (key === "volumes") visitVolume(value, report);
+      for (const child of Object.keys(value)) push(child, value[child]);
     }
   }
-  return counts;
 }
 
-function listVolumeAccess(volume: Fields): string[] {
+function visitVolume(volume: Fields, report: Report): void {
   const { path } = asFields(volume["hostPath"]);
-  return typeof path === "string" ? [`hostPath:${path}`] : [];
+  if (typeof path === "string") report(`hostPath:${path}`);
 }
 
-function listPodAccess(spec: Fields): string[] {
+function visitPod(spec: Fields, report: Report): void {
+  for (const flag of ["hostNetwork", "hostPID", "hostIPC"]) visitFlag(spec, flag, report);
+  visitFlag(asFields(spec["securityContext"])["windowsOptions"], "hostProcess", report);
   const { priorityClassName } = spec;
   // Only the built-in PriorityClasses can have this prefix.
   const isSystem = typeof priorityClassName === "string" && priorityClassName.startsWith("system-");
-  return [
-    ...listFlags(spec, "hostNetwork", "hostPID", "hostIPC"),
-    ...listFlags(asFields(spec["securityContext"])["windowsOptions"], "hostProcess"),
-    ...(isSystem ? [`priorityClassName:${priorityClassName}`] : []),
-  ];
+  if (isSystem) report(`priorityClassName:${priorityClassName}`);
 }
 
-function listContainerAccess(container: Fields): string[] {
+function visitContainer(container: Fields, report: Report): void {
   const context = asFields(container["securityContext"]);
-  const hostPorts = asList(container["ports"]).map((port) => asFields(port)["hostPort"]);
-  // Container runtimes ignore case, and some accept the prefix.
-  const capabilities = asList(asFields(context["capabilities"])["add"])
-    .filter((name) => typeof name === "string")
-    .map((name) => name.toUpperCase().replace(/^CAP_/, ""));
-  return [
-    ...listFlags(container, "hostCgroupNamespace"),
-    ...listFlags(context, "privileged"),
-    ...listFlags(context["windowsOptions"], "hostProcess"),
-    ...hostPorts.flatMap((port) => (typeof port === "number" && port > 0 ? `hostPort:${port}` : [])),
-    ...capabilities.filter((name) => HOST_CAPABILITIES.includes(name)).map((name) => `capability:${name}`),
-  ];
+  visitFlag(container, "hostCgroupNamespace", report);
+  visitFlag(context, "privileged", report);
+  visitFlag(context["windowsOptions"], "hostProcess", report);
+  for (const port of asList(container["ports"])) {
+    const { hostPort } = asFields(port);
+    if (typeof hostPort === "number" && hostPort > 0) report(`hostPort:${hostPort}`);
+  }
+  for (const name of asList(asFields(context["capabilities"])["add"])) {
+    if (typeof name !== "string") continue;
+    // Container runtimes ignore case, and some accept the prefix.
+    const capability = name.toUpperCase().replace(/^CAP_/, "");
+    if (HOST_CAPABILITIES.includes(capability)) report(`capability:${capability}`);
+  }
 }
 
-function listFlags(fields: unknown, ...flags: string[]): string[] {
-  return flags.filter((flag) => asFields(fields)[flag] === true);
+function visitFlag(fields: unknown, flag: string, report: Report): void {
+  if (asFields(fields)[flag] === true) report(flag);
 }

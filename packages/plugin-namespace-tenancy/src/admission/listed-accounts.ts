@@ -29,12 +29,14 @@ export async function checkUnusedName(
   const isTenant = user.username && !isListed(sender, config.administrators);
   if (!isTenant || listTenants(namespace).owners.length === 0) return undefined;
   const hasAccount = (tenants: readonly string[]) => tenants.some((tenant) => isAccountOrGroupOf(tenant, name));
+  const nameInAccount = `:${name}`;
   for (const other of await cluster.list("v1/namespaces")) {
     // Parse only the annotations that can match. JSON can spell any character with `\u`.
     const text = `${other.metadata.annotations[OWNERS]}${other.metadata.annotations[MEMBERS]}`;
-    if (!text.includes(`:${name}`) && !text.includes("\\u")) continue;
+    if (!text.includes(nameInAccount) && !text.includes("\\u")) continue;
     const ownership = await readOwnership(other, context);
-    if (ownership.state !== "owned") continue;
+    // Check the accounts first, because finding the role takes time for each of the user's groups.
+    if (ownership.state !== "owned" || !hasAccount([...ownership.owners, ...ownership.members])) continue;
     const role = getRole(user, ownership);
     if ((role !== "owner" && hasAccount(ownership.owners)) || (role === "stranger" && hasAccount(ownership.members))) {
       return (

@@ -3,6 +3,7 @@ import type { Config } from "../config.ts";
 import { CREATOR, MEMBERS, type NamespaceObject, OWNERS, REQUESTER } from "../ownership.ts";
 import type { State } from "../state.ts";
 import { canOwn, isController, isListed, quoteName, type User } from "../users.ts";
+import { assertNamespace } from "./assert-namespace.ts";
 
 /**
  * Records the creator of a new namespace, and makes them its owner unless the request names owners. If a provisioner
@@ -12,6 +13,7 @@ export function setOwner(
   { object, userInfo: user }: { object: KubernetesObject; userInfo: User },
   { config, warn }: Pick<ReviewContext<Config, State>, "config" | "warn">,
 ): void {
+  assertNamespace(object);
   const { username = "" } = user;
   const { name, annotations } = (object.metadata ??= {});
   if (isListed(user, config.administrators)) {
@@ -41,6 +43,8 @@ export function keepOwners(
   { config, warn }: Pick<ReviewContext<Config, State>, "config" | "warn">,
 ): void {
   if (isListed(userInfo, config.administrators)) return;
+  assertNamespace(object);
+  assertNamespace(oldObject);
   const oldAnnotations = oldObject.metadata?.annotations ?? {};
   const annotations = { ...object.metadata?.annotations };
   // If the update keeps the owners, omitting the members is a deliberate removal.

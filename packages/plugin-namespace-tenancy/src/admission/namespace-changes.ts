@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { DeepReadonly, KubernetesObject } from "@gatewright/core";
 import type { Context } from "../messages.ts";
 import { type NamespaceObject, PREFIX } from "../ownership.ts";
@@ -46,10 +47,11 @@ export function findChanges(before: Namespace, after: Namespace, protectedKeys: 
   const protectedFields: string[] = [];
   if (after === null) return { tenancyFields, protectedFields };
   for (const map of ["annotations", "labels"] as const) {
-    const oldValues = before?.metadata?.[map];
-    const newValues = after.metadata?.[map];
-    for (const key of new Set([...Object.keys(oldValues ?? {}), ...Object.keys(newValues ?? {})])) {
-      if (oldValues?.[key] === newValues?.[key]) continue;
+    const oldValues = before?.metadata?.[map] ?? {};
+    const newValues = after.metadata?.[map] ?? {};
+    const addedKeys = Object.keys(newValues).filter((key) => !Object.hasOwn(oldValues, key));
+    for (const key of Object.keys(oldValues).concat(addedKeys)) {
+      if (oldValues[key] === newValues[key]) continue;
       if (key.startsWith(PREFIX)) tenancyFields.push(`metadata.${map}[${key}]`);
       else if (isProtectedKey(key, protectedKeys)) protectedFields.push(`metadata.${map}[${key}]`);
     }
@@ -120,25 +122,39 @@ function getManagedFields(namespace: Namespace): FieldTree[] {
 
 /** Compares the unions of two lists of trees. It takes linear time, because an owner can store thousands of entries. */
 function isSubset(trees: readonly FieldTree[], superset: readonly FieldTree[]): boolean {
-  if (superset.length === 0) return trees.length === 0;
+  if (trees.length === 0) return true;
+  // Anything but a map is not a set of fields, and listing it would turn each character or item into a key.
+  const oldTrees = superset.filter(isMap);
+  if (oldTrees.length === 0 || !trees.every(isMap)) return false;
   // An empty object stands for the field itself, and so does the key `.` beside the fields in it.
   const isEmpty = (tree: FieldTree) => Object.keys(tree).length === 0;
-  if (trees.some(isEmpty) && !superset.some((tree) => tree["."] !== undefined || isEmpty(tree))) return false;
-  const supersetChildren = groupChildren(superset);
-  return [...groupChildren(trees)].every(([key, children]) => isSubset(children, supersetChildren.get(key) ?? []));
+  if (trees.some(isEmpty) && !oldTrees.some((tree) => tree["."] !== undefined || isEmpty(tree))) return false;
+  const children = groupChildren(trees);
+  if (children.size === 0) return true;
+  const oldChildren = groupChildren(oldTrees, children);
+  return [...children].every(([key, group]) => isSubset(group, oldChildren.get(key) ?? []));
 }
 
-function groupChildren(trees: readonly FieldTree[]): Map<string, FieldTree[]> {
+function isMap(value: unknown): boolean {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** @param only - the keys to include, because an old object can be much larger than a new one */
+function groupChildren(trees: readonly FieldTree[], only?: ReadonlyMap<string, unknown>): Map<string, FieldTree[]> {
   const groups = new Map<string, FieldTree[]>();
-  for (const [key, child] of trees.flatMap((tree) => Object.entries(tree))) {
-    const group = groups.get(key) ?? [];
-    group.push(child);
-    groups.set(key, group);
+  for (const tree of trees) {
+    for (const key of Object.keys(tree)) {
+      if (only?.has(key) === false) continue;
+      const child = tree[key] as FieldTree;
+      const group = groups.get(key);
+      if (group === undefined) groups.set(key, [child]);
+      else group.push(child);
+    }
   }
   return groups;
 }
 
-/** Compares two values as JSON, where a missing list equals an empty one. */
+/** Compares two values, where a missing list equals an empty one. */
 function isSame(before: unknown, after: unknown): boolean {
-  return JSON.stringify(before ?? []) === JSON.stringify(after ?? []);
+  return isDeepStrictEqual(before ?? [], after ?? []);
 }

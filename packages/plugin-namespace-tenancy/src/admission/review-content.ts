@@ -82,10 +82,11 @@ function findBindingProblems(
   const problems: Problem[] = [];
   const addProblem = (text: string, field: string) =>
     problems.push({ message: `RoleBindings in namespace ${quoteName(namespace)} ${text}`, field });
-  const oldSubjects = new Set(before?.subjects?.map((subject) => getSubjectName(subject, namespace)));
-  const addedSubjects = subjects
-    .map((subject) => getSubjectName(subject, namespace))
-    .filter((name) => !oldSubjects.has(name));
+  const names = subjects.map((subject) => getSubjectName(subject, namespace));
+  // Don't collect the old subjects, because an old object can be much larger than a new one.
+  const newNames = new Set(names);
+  before?.subjects?.forEach((subject) => void newNames.delete(getSubjectName(subject, namespace)));
+  const addedSubjects = names.filter((name) => newNames.has(name));
   const tenants = [...owners, ...members];
   const foreignSubjects = addedSubjects.filter(
     (subject) => !tenants.includes(subject) && !isAccountOrGroupOf(subject, namespace),
@@ -99,6 +100,7 @@ function findBindingProblems(
     );
   }
   const { kind, name = "" } = roleRef ?? {};
+  if (typeof name !== "string") throw new TypeError("roleRef.name must be a string");
   const grantable = [clusterRoles.owners, clusterRoles.members, ...clusterRoles.grantable];
   // Tenants can still edit an existing RoleBinding for another ClusterRole, as long as they add no subjects.
   const grantsAccess = !before || addedSubjects.length > 0;

@@ -25,6 +25,7 @@ import {
 } from "../ownership.ts";
 import { listWebhooks } from "../state.ts";
 import { canOwn, EVERYBODY, formatNames, isController, isListed, quoteName, type User } from "../users.ts";
+import { assertNamespace } from "./assert-namespace.ts";
 import { findAddedAccountProblems } from "./listed-accounts.ts";
 import { findReuseProblems, recordBeforeChange } from "./name-reuse.ts";
 import { BUILT_IN_PROTECTED_KEYS, findAllowedFields, findChanges, type NamespaceChanges } from "./namespace-changes.ts";
@@ -43,6 +44,9 @@ const WAIT_WARNING =
 /** A field path that is safe to show without quotes. */
 const PLAIN_FIELD_PATH = /^[A-Za-z0-9._/[\]-]{1,400}$/;
 
+/** The server shows 100 denials, and whether there are more. A request can change a million fields. */
+const MAX_FIELD_PROBLEMS = 101;
+
 /** A write of a Namespace, with the results of the checks that apply to every user. */
 interface AnalyzedWrite extends NamespaceChanges {
   readonly write: Write;
@@ -57,6 +61,8 @@ interface AnalyzedWrite extends NamespaceChanges {
  */
 export async function reviewNamespace(write: Write, context: Context): Promise<void> {
   const { object, oldObject, userInfo: user } = write;
+  assertNamespace(object);
+  assertNamespace(oldObject);
   const name = (oldObject ?? object)?.metadata?.name ?? "";
   const selectedLabels = context.state.labelRequirements.map(({ key }) => key);
   const protectedKeys = [...BUILT_IN_PROTECTED_KEYS, ...context.config.protectedKeys, ...selectedLabels];
@@ -147,6 +153,7 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
     creator === username ? [...OWNER_EDITABLE_FIELDS, toAnnotationPath(CREATOR)] : OWNER_EDITABLE_FIELDS;
   const fieldProblems = tenancyFields
     .filter((field) => !editableFields.includes(field))
+    .slice(0, MAX_FIELD_PROBLEMS)
     .map((field) => toAdminsOnlyProblem(user, name, field));
   // `setOwner` adds an owner for every user who can have one, except controllers.
   if (!ownersJson) {
@@ -168,7 +175,6 @@ async function reviewCreation(request: AnalyzedWrite, context: Context): Promise
   // OpenShift's provisioner sets the requester, although its prefix is protected.
   if (isProvisioner) allowedFields.push(toAnnotationPath(REQUESTER));
   const keyProblems = isController(user, config) ? [] : checkProtectedFields(request, allowedFields, context);
-  // Don't spread these into `push`, because a request can have enough protected keys to overflow the stack.
   const problems = [...annotationProblems, ...keyProblems];
   const otherOwners = owners.filter((owner) => !isListed(user, [owner]));
   if (otherOwners.length > 0 && !isProvisioner) {
@@ -290,6 +296,7 @@ function checkProtectedFields(request: AnalyzedWrite, allowedFields: readonly st
   const { write, name, protectedFields } = request;
   return protectedFields
     .filter((field) => !allowedFields.includes(field))
+    .slice(0, MAX_FIELD_PROBLEMS)
     .map((field) => toFieldProblem(write.userInfo, name, field, explainProtection(field, write, context)));
 }
 
