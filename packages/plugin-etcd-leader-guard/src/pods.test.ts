@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createPod } from "../test/guarded-etcd.ts";
+import { BREAK_GLASS_ANNOTATION } from "./config.ts";
 import { toPod } from "./pods.ts";
 
 describe("toPod(pod)", () => {
@@ -10,6 +11,11 @@ describe("toPod(pod)", () => {
     const scheduled = { type: "PodScheduled", status: "True" };
     expect(isReady({ conditions: [scheduled, { type: "Ready", status: "True" }] })).to.equal(true);
     expect(isReady({ conditions: [scheduled, { type: "Ready", status: "False" }] })).to.equal(false);
+  });
+
+  it("ignores a break-glass annotation that isn't a string", () => {
+    const metadata = { annotations: { [BREAK_GLASS_ANNOTATION]: [["why"]] } };
+    expect(toPod({ metadata } as never).breakGlass).to.equal("");
   });
 
   it("treats a Pod without conditions as not ready", () => {

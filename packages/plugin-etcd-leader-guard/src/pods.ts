@@ -17,13 +17,15 @@ interface PodReaderOptions {
 /** Reduces a Pod to the fields that the plugin uses. */
 export function toPod({ metadata, status }: DeepReadonly<Kinds["v1/pods"]>) {
   const { name = "", namespace, uid = "", creationTimestamp, deletionTimestamp } = metadata;
+  const breakGlass = metadata.annotations?.[BREAK_GLASS_ANNOTATION];
   return {
     name,
     namespace,
     uid,
     creationTimestamp,
     deletionTimestamp,
-    breakGlass: metadata.annotations?.[BREAK_GLASS_ANNOTATION] ?? "",
+    // A forged review can have nested lists here, which take quadratic time to convert to text.
+    breakGlass: typeof breakGlass === "string" ? breakGlass : "",
     phase: status?.phase,
     isReady: status?.conditions?.find(({ type }) => type === "Ready")?.status === "True",
   };

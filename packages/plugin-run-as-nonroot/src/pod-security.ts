@@ -58,10 +58,14 @@ export function listContainers(spec: PartialPodSpec): ContainerWithPath[] {
 /** Returns the ephemeral containers that an update adds to a pod, or whose user settings it changes. */
 export function listNewEphemeralContainers(spec: PartialPodSpec, oldSpec: PartialPodSpec): ContainerWithPath[] {
   // Skip existing ephemeral containers. They can't be removed, so denying them would block all further debugging.
-  const oldContexts = new Map(
-    (oldSpec.ephemeralContainers ?? []).map(({ name, securityContext }) => [name, securityContext]),
-  );
-  return listContainers({ ephemeralContainers: spec.ephemeralContainers ?? [] }).filter(
+  const containers = listContainers({ ephemeralContainers: spec.ephemeralContainers ?? [] });
+  const names = new Set(containers.map(({ name }) => name));
+  // Collect only those names, because an old object can be much larger than a new one.
+  const oldContexts = new Map<string, SecurityContext | undefined>();
+  for (const { name, securityContext } of oldSpec.ephemeralContainers ?? []) {
+    if (names.has(name)) oldContexts.set(name, securityContext);
+  }
+  return containers.filter(
     ({ name, ownContext }) => !oldContexts.has(name) || !hasSameUserSettings(oldContexts.get(name) ?? {}, ownContext),
   );
 }
@@ -97,7 +101,7 @@ export function isSetByCreator(
 export function formatRootPrivileges({ privileged, capabilities }: SecurityContext): string {
   if (privileged === true) return "privileged";
   // Ignore NET_BIND_SERVICE, which Pod Security admission also allows for non-root users.
-  return (capabilities?.add ?? []).filter((name) => name !== "NET_BIND_SERVICE").join(", ");
+  return (capabilities?.add ?? []).filter((name) => typeof name === "string" && name !== "NET_BIND_SERVICE").join(", ");
 }
 
 /** Returns whether a pod can run only on Windows nodes, according to its field `os` or the nodes that it selects. */
