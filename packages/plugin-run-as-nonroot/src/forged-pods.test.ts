@@ -13,7 +13,8 @@ describe("run-as-nonroot: forged Pods", () => {
     const spec = { nodeName: name, containers, volumes: [{ name, ephemeral: {} }] };
     const webhooks = await createWebhooks({ webhooks: { "pods.example.com": { plugins: [plugin()] } }, log: "silent" });
     const request = podRequest({ object: { metadata: {}, spec } });
-    const { warnings } = await webhooks.review("/mutate/pods.example.com", request).finally(() => webhooks.close());
+    const { warnings } = await webhooks.review("/mutate/pods.example.com", request);
+    await webhooks.close();
     expect(warnings.filter((warning) => warning.includes(JSON.stringify(name)))).to.have.length(3);
   });
 });

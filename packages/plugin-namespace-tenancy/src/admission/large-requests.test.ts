@@ -1,4 +1,5 @@
-import { createPipeline, creates } from "@gatewright/testing";
+import { createWebhooks } from "@gatewright/core";
+import { createRequest } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { belongsTo, CREATOR, createCluster, namespace, OWNERS } from "../../test/objects.ts";
@@ -80,15 +81,22 @@ describe("namespace-tenancy: large and forged requests", () => {
     it(`builds no more denials than the server shows for labels in ${prefix}`, async () => {
       const labels = Object.fromEntries(Array.from({ length: 1_000 }, (_, index) => [prefix + index, ""]));
       let denials = 0;
-      const pipeline = await createPipeline({
+      const webhooks = await createWebhooks({
         webhooks: { "plugins.gatewright.dev": { plugins: [namespaceTenancy({ allowedNames: ["*"] })] } },
         cluster: createCluster(),
-        reconcile: false,
+        log: "silent",
         aroundHandler: ({ context }, next) => next({ ...context, deny: () => void denials++ }),
       });
-      await pipeline
-        .admit(creates(namespace("team-a", {}, { labels }), { user: "alice" }))
-        .finally(() => pipeline.close());
+      const object = namespace("team-a", belongsTo(["alice"]), { labels });
+      const request = createRequest({
+        operation: "CREATE",
+        resource: "v1/namespaces",
+        object,
+        oldObject: null,
+        userInfo,
+      });
+      await webhooks.review("/validate/plugins.gatewright.dev", request);
+      await webhooks.close();
       expect(denials).to.equal(101);
     });
   }
