@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import { collect } from "../../test/collect.ts";
 import { readLines } from "./response-body.ts";
 
-describe("readLines(chunks)", () => {
+describe("readLines(chunks, parse)", () => {
   async function* chunksOf(...chunks: (string | Uint8Array)[]) {
     for (const chunk of chunks) yield typeof chunk === "string" ? Buffer.from(chunk) : chunk;
   }
@@ -20,7 +20,7 @@ describe("readLines(chunks)", () => {
           chunks.push(bytes.subarray(at, at + size));
           at += size;
         }
-        const actualLines = await collect(readLines(chunksOf(...chunks)));
+        const actualLines = await collect(readLines(chunksOf(...chunks), (line) => line));
         // Empty lines are skipped, because a server may send them to keep a connection open.
         expect(actualLines).to.deep.equal(lines.filter((line) => line !== ""));
       }),
