@@ -2,6 +2,7 @@ import { Counter, Gauge, type Registry } from "@prometheus-io/client";
 import { isCustomGroup } from "../k8s/builtin-resources.ts";
 import { parseResourceKey } from "../k8s/resource.ts";
 import type { Logger } from "../logger.ts";
+import type { OnResize } from "./cache-memory.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { type DeclaredRead, getSelections, type ObjectSelection } from "./cluster.ts";
 import type { ClusterConnection, Transform } from "./connection.ts";
@@ -33,7 +34,7 @@ export interface CacheOptions extends Omit<ReflectorOptions, "store" | "clock" |
  * @internal
  */
 export function startCache({ clock = systemClock, transform = toFrozenObject, ...options }: CacheOptions): Cache {
-  const store = createStore(transform);
+  const store = createStore(transform, options.onResize);
   const { resource, selection = {}, optional = false } = options;
   const reflector = startReflector({ ...options, transform, clock, store });
   return { ...store, ...reflector, resource, selection, optional, transform };
@@ -51,6 +52,8 @@ export interface PluginCachesOptions {
   readonly reads: readonly DeclaredRead[];
   /** Returns whether this server is the conversion webhook of a resource. @default it converts none */
   readonly isConverted?: (resource: string) => boolean;
+  /** Returns the function to which the caches of a read report their size. @default they aren't measured */
+  readonly monitorRead?: (read: DeclaredRead) => OnResize;
   readonly log: Logger;
   readonly clock: Clock;
   /** The registry for the metrics `gatewright_cluster_cache_*`. */
@@ -65,6 +68,7 @@ export function startPluginCaches({
   connection,
   reads,
   isConverted,
+  monitorRead,
   log,
   clock,
   registry,
@@ -78,6 +82,7 @@ export function startPluginCaches({
       optional: read.optional,
       isThirdParty: isCustomGroup(parseResourceKey(read.resource)?.group ?? "") && !isConverted?.(read.resource),
       transform: createTransform(read),
+      onResize: monitorRead?.(read),
       log,
       clock,
     };

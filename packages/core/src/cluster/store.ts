@@ -2,7 +2,9 @@ import { toFrozenData } from "../json/freeze.ts";
 import { isEqualData } from "../json/values.ts";
 import type { Labels } from "../k8s/label-selector.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
+import type { OnResize } from "./cache-memory.ts";
 import type { Transform, WatchEvent } from "./connection.ts";
+import { estimateBytes } from "./estimate-bytes.ts";
 
 /**
  * A function that is called for each change of a stored object. `before` is undefined for a new object, and `after` is
@@ -35,14 +37,21 @@ type Namespaces = Map<string, Map<string, KubernetesObject>>;
  * Creates an empty store.
  *
  * @param transform - converts each object before it is stored, and must be idempotent
+ * @param onResize - called whenever the size of the stored objects changes
  * @internal
  */
-export function createStore(transform: Transform = toFrozenObject): Store {
+export function createStore(transform: Transform = toFrozenObject, onResize?: OnResize): Store {
   let namespaces: Namespaces = new Map();
   let snapshot: readonly KubernetesObject[] | undefined;
   const getSnapshot = () => {
     snapshot ??= Object.freeze([...namespaces.values()].flatMap((objects) => [...objects.values()]));
     return snapshot;
+  };
+  let storedBytes = 0;
+  const measure = (object: KubernetesObject | undefined) => (object && onResize ? estimateBytes(object) : 0);
+  const resize = (bytes: number) => {
+    storedBytes += bytes;
+    onResize?.(bytes);
   };
   const subscribers = new Set<OnObjectChanged>();
   const notify: OnObjectChanged = (before, after) => {
@@ -62,6 +71,7 @@ export function createStore(transform: Transform = toFrozenObject): Store {
       const replaced: Namespaces = new Map();
       const stored = items.map(transform);
       for (const item of stored) put(replaced, item);
+      resize(stored.reduce((bytes, item) => bytes + measure(item), -storedBytes));
       const previous = namespaces;
       namespaces = replaced;
       snapshot = undefined;
@@ -76,8 +86,10 @@ export function createStore(transform: Transform = toFrozenObject): Store {
       if (type === "BOOKMARK") return;
       snapshot = undefined;
       const item = transform(object);
-      if (type === "DELETED") notify(remove(namespaces, item) ?? item, undefined);
-      else notify(put(namespaces, item), item);
+      const after = type === "DELETED" ? undefined : item;
+      const before = after ? put(namespaces, after) : remove(namespaces, item);
+      resize(measure(after) - measure(before));
+      notify(after ? before : (before ?? item), after);
     },
     subscribe(listener) {
       subscribers.add(listener);
