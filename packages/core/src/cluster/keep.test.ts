@@ -2,11 +2,13 @@ import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
+import { measureKeptMegabytes } from "../../test/kept-memory.ts";
 import { asTest, namespace } from "../../test/reconcile-fixture.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import type { Labels } from "../k8s/label-selector.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { formatCause } from "../runtime/format-cause.ts";
+import { createTransform } from "./keep.ts";
 
 describe("a function in reads", () => {
   let close = async () => {};
@@ -55,6 +57,27 @@ describe("a function in reads", () => {
     expect((await review()).errors).to.deep.equal([]);
     expect(Object.isFrozen(innermost)).to.equal(true);
   });
+
+  const smallResults: Record<string, (text: string) => unknown> = {
+    "returns a substring": (text) => text.slice(0, 100),
+    "returns nested substrings": (text) => ({ parts: [text.slice(0, 100)], last: `${text.slice(-100)}.` }),
+    "throws in a callback": (text) =>
+      text
+        .toUpperCase()
+        .split(",")
+        .map((part) => JSON.parse(part.slice(0, 5)) as unknown),
+  };
+  for (const [title, keep] of Object.entries(smallResults)) {
+    it(`doesn't keep a padded field in memory if it ${title}`, () => {
+      const transform = createTransform({
+        resource: "v1/namespaces",
+        keep: ({ metadata }) => keep(metadata?.labels?.["a"] ?? ""),
+      });
+      const cached: unknown[] = [];
+      expect(measureKeptMegabytes((a) => cached.push(transform(namespace("shop", { a }))))).to.be.below(5);
+      expect(cached).to.have.length(20);
+    });
+  }
 
   const brokenFunctions: Record<string, [keep: () => unknown, cause: string]> = {
     throws: [() => JSON.parse("{") as unknown, "SyntaxError"],

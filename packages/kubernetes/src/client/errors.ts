@@ -15,7 +15,7 @@ export interface Status {
 }
 
 /** How many characters of an unexpected response are quoted in an error message. */
-export const MAX_EXCERPT_LENGTH = 200;
+const MAX_EXCERPT_LENGTH = 200;
 
 /** Advice for the denials of OwnerReferencesPermissionEnforcement (kubernetes/plugin/pkg/admission/gc). */
 const OWNER_ADVICE = [
