@@ -19,13 +19,13 @@ describe("image-signatures: large and forged requests", () => {
     expect(keepSecretNames({ imagePullSecrets })).to.deep.equal(names.slice(0, 16));
   });
 
-  it("lets 4,096 lookups wait, and drops the oldest one for that of another namespace", async () => {
+  it("lets 4,096 lookups wait, and then drops one of the namespace with the most", async () => {
     const queue = new LookupQueue();
     const registry = Promise.withResolvers<string>();
     const run = (namespace: string) => queue.run(namespace, Date.now() + 60_000, () => registry.promise).catch(String);
     // Eight lookups of each namespace start at once.
-    const flood = Array.from({ length: 8 + 4_096 }, () => run("flood"));
     const others = Array.from({ length: 8 + 1 }, () => run("other"));
+    const flood = Array.from({ length: 8 + 4_096 }, () => run("flood"));
     registry.resolve("found");
     const results = await Promise.all([...flood, ...others]);
     expect(results[8]).to.include("too many other images are waiting");

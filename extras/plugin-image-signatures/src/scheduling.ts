@@ -39,9 +39,14 @@ export class LookupQueue {
       const lookup = { namespace, start, giveUp };
       this.#waiting.add(lookup);
       this.#startIfAllowed(lookup);
-      // Drop the oldest lookup instead of this one, so that a namespace that fills the queue can't lock out the others.
-      if (this.#waiting.size > MAX_WAITING) this.#waiting.values().next().value?.giveUp();
+      if (this.#waiting.size > MAX_WAITING) this.#dropFromLongestQueue();
     });
+  }
+
+  /** A namespace that fills the queue loses its own oldest lookup, so that it can't fail those of others. */
+  #dropFromLongestQueue(): void {
+    const queues = [...Map.groupBy(this.#waiting, ({ namespace }) => namespace).values()];
+    queues.reduce((longest, queue) => (queue.length > longest.length ? queue : longest))[0]?.giveUp();
   }
 
   #startIfAllowed(lookup: Lookup): void {
