@@ -35,15 +35,28 @@ export function hashSpec(object: object): string {
     .digest("base64");
 }
 
-/** Returns the quantities of those limits that a rule has. */
-function selectLimits(quantities: Readonly<Record<string, string | number>> | undefined, { rules }: Config) {
+/** Returns the quantities of some limits. */
+function selectLimits(quantities: Readonly<Record<string, string | number>> | undefined, limits: ReadonlySet<string>) {
   if (quantities === undefined) return undefined;
   const selected: Record<string, string> = {};
-  for (const limit of rules.flatMap(({ quota }) => Object.keys(quota))) {
+  for (const limit of limits) {
     const quantity = quantities[limit]?.toString();
     if (quantity !== undefined) selected[limit] = quantity.length > MAX_QUANTITY_LENGTH ? MAX_QUANTITY : quantity;
   }
   return selected;
+}
+
+/** Returns the `keep` for ResourceQuotas, which drops the limits that no rule has. */
+function createQuotaKeeper({ rules }: Config) {
+  const limits = new Set(rules.flatMap(({ quota }) => Object.keys(quota)));
+  return (quota: DeepReadonly<Kinds["v1/resourcequotas"]>) => ({
+    isManaged: isManaged(quota),
+    hasOwner: Boolean(quota.metadata.ownerReferences?.length),
+    createdAt: getCreationTime(quota),
+    resourceVersion: quota.metadata.resourceVersion ?? "",
+    specHash: hashSpec(quota),
+    status: { hard: selectLimits(quota.status?.hard, limits), used: selectLimits(quota.status?.used, limits) },
+  });
 }
 
 /** Selects the fields of Namespaces, the managed ResourceQuotas and LimitRanges, and the Lease. */
@@ -54,17 +67,7 @@ export const reads = (config: Config) => ({
     isTerminating: namespace.metadata.deletionTimestamp !== undefined,
     rule: findRule(namespace, config),
   }),
-  "v1/resourcequotas": {
-    names: [MANAGED_NAME],
-    keep: (quota: DeepReadonly<Kinds["v1/resourcequotas"]>) => ({
-      isManaged: isManaged(quota),
-      hasOwner: Boolean(quota.metadata.ownerReferences?.length),
-      createdAt: getCreationTime(quota),
-      resourceVersion: quota.metadata.resourceVersion ?? "",
-      specHash: hashSpec(quota),
-      status: { hard: selectLimits(quota.status?.hard, config), used: selectLimits(quota.status?.used, config) },
-    }),
-  },
+  "v1/resourcequotas": { names: [MANAGED_NAME], keep: createQuotaKeeper(config) },
   "v1/limitranges": {
     names: [MANAGED_NAME],
     keep: (range: DeepReadonly<Kinds["v1/limitranges"]>) => ({
