@@ -35,6 +35,12 @@ describe("redactError(error): Error", () => {
     expect(stack).to.match(/^RangeError: .*\(code ERR_RANGE\)\n {4}at .*redact-error\.test\.ts:\d+/);
   });
 
+  it("keeps the call that the API server has rejected", () => {
+    const call = "POST https://cluster/api/v1/namespaces/shop/configmaps: 403 Forbidden";
+    const error = new ClusterError(`${call}: ${VALUE}`, { status: 403, reason: "Forbidden", cause: {} });
+    expect(redactError(error).message).to.include(call).and.not.include(VALUE);
+  });
+
   it("keeps Gatewright's own messages", () => {
     const error = new GatewrightError("GW_PLUGIN_TIMEOUT", "timed out");
     expect(redactError(error)).to.equal(error);

@@ -14,6 +14,9 @@ const STACK_FRAME = /^ {4}at .{1,1000}(?::\d{1,9}:\d{1,9}\)?|\(<anonymous>\)|\(i
 /** Matches the ways in which a `GW_INVALID_ARGUMENT` repeats the argument. */
 const QUOTED_ARGUMENT = /["']|, not /;
 
+/** Matches the start of a ClusterError's message, such as `POST https://…/configmaps: 403 Forbidden`. */
+const FAILED_CALL = /^[A-Z]+ \S+: \d{3} \w+/;
+
 const safeMessages = new WeakMap<Error, string>();
 
 /** Sets the message that `redactError` gives an error of ours. It must not contain any value of an object. */
@@ -44,7 +47,8 @@ function copyError(error: Error, depth: number): Error {
   const status = error instanceof ClusterError ? error.status : undefined;
   // Repeat the details in the message, because most log lines only have the stack.
   const details = [hasCode && `code ${code}`, status && `status ${status}`].filter(Boolean).join(", ");
-  const message = safeMessage ?? (details === "" ? HIDDEN : `${HIDDEN} (${details})`);
+  const call = status === undefined ? undefined : FAILED_CALL.exec(error.message)?.[0];
+  const message = safeMessage ?? `${call ? `${call}: ` : ""}${HIDDEN}${details && ` (${details})`}`;
   const copy = createError(name ?? "Error", message, listFrames(error));
   if (hasCode) Object.assign(copy, { code });
   if (status !== undefined) Object.assign(copy, { status });

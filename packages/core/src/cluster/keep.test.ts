@@ -8,7 +8,7 @@ import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import type { Labels } from "../k8s/label-selector.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { formatCause } from "../runtime/format-cause.ts";
-import { createTransform } from "./keep.ts";
+import { createTransform, getKept } from "./keep.ts";
 
 describe("a function in reads", () => {
   let close = async () => {};
@@ -56,6 +56,15 @@ describe("a function in reads", () => {
     const { review } = await start({ deep: () => wrapper });
     expect((await review()).errors).to.deep.equal([]);
     expect(Object.isFrozen(innermost)).to.equal(true);
+  });
+
+  it("can return class instances that share a constant", () => {
+    const defaults = { tier: "free of any charge" };
+    class Team {
+      readonly limits = defaults;
+    }
+    const transform = createTransform({ resource: "v1/namespaces", keep: () => new Team() });
+    for (const name of ["a", "b"]) expect(getKept(transform(namespace(name)))).to.have.property("limits", defaults);
   });
 
   const smallResults: Record<string, (text: string) => unknown> = {

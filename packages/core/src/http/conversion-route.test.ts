@@ -79,6 +79,7 @@ describe("a server with conversions", () => {
     [undefined, "keeps"],
     [null, "keeps"],
     [{}, "removes"],
+    [false, "removes"],
   ] as const) {
     it(`${expected} labels and annotations if a function returns ${JSON.stringify(returned)} for them`, async () => {
       const { convert } = await start(withConverter(() => ({ metadata: { labels: returned, annotations: returned } })));

@@ -164,7 +164,7 @@ describe("a server under load", () => {
       await until("the review waits", () => seen.bodies === count + 1);
     }
     expect((await release()).status).to.equal(200);
-    expect((await Promise.all(queued)).map(({ status }) => status).toSorted()).to.deep.equal([200, 200, 200, 503]);
+    expect((await Promise.all(queued)).map(({ status }) => status)).to.have.members([200, 200, 200, 503]);
     expect(reviewed).to.have.length(4);
   });
 
@@ -179,7 +179,7 @@ describe("a server under load", () => {
       },
     });
     const { call, review } = await start([holds], { conversions: [widgets] });
-    const padding = new Array(2 ** 20).fill(0);
+    const padding = Array.from({ length: 2 ** 20 }, () => 0);
     const hugeReview = call(PATH, toCall(createReview({ uid: "huge", operation: "UPDATE", oldObject: { padding } })));
     await until("the huge review runs", () => isHeld);
     const hugeConversion = toCall(JSON.stringify({ ...JSON.parse(conversionReview), padding }));
@@ -206,7 +206,7 @@ describe("a server under load", () => {
           validate() {},
         }),
       }));
-      const { review } = await withSmallHeap(() => start(mutators));
+      const { review } = await withSmallHeap(() => start({ [WEBHOOK]: { plugins: mutators } }));
       await review(`/${phase}/${WEBHOOK}`, createReview());
       expect(running).to.include({ most: 4, calls: 4 });
       running.most = 0;

@@ -73,7 +73,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
   it("ignores an increment that is empty or NaN", async () => {
     const { metricsOf, lines } = open();
     const counter = metricsOf("one").counter({ name: "calls_total", help });
-    for (const value of [1, "", Number.NaN, false, 1]) counter.inc(value as number);
+    for (const value of [1, "", Number.NaN, false, "text", 1]) counter.inc(value as number);
     expect(await lines()).to.deep.equal(['gatewright_plugin_one_calls_total{webhook="a.example.com"} 2']);
   });
 

@@ -300,7 +300,8 @@ async function setUpPlugin(
   registry: Registry,
   namespaceSelectors: Readonly<Record<string, LabelSelector>>,
 ): Promise<LoadedPlugin> {
-  const { name, config, log, definition, webhook } = plugin;
+  const { name, config, definition, webhook } = plugin;
+  const log = plugin.secretGuard?.setupLog ?? plugin.log;
   const slowWarningTimer = setTimeout(
     () => log.warn(`setup() is still running after ${SLOW_SETUP_MS / 1_000} s; startup is blocked until it finishes`),
     SLOW_SETUP_MS,

@@ -1,4 +1,5 @@
 import type { Clock } from "../cluster/clock.ts";
+import { toLoggableError } from "../webhook/loaded-plugin.ts";
 import { formatKey, type KeySource } from "./keys.ts";
 import type { ReconcileMetrics, ResultLabel } from "./metrics.ts";
 import { createLeadershipLostError, reconcileObject } from "./reconcile-object.ts";
@@ -43,7 +44,8 @@ export function startController(options: ControllerOptions): Controller {
       const failures = queue.forget(key);
       if (failures > 0) log.info({ failures }, "reconciled after failures");
       if (requeueSeconds > 0) queue.addAfter(key, requeueSeconds * 1_000);
-    } catch (err) {
+    } catch (error) {
+      const err = toLoggableError(plugin, error);
       if (signal.aborted) {
         log.debug({ err }, "reconcile was aborted");
         return;

@@ -2,6 +2,7 @@ import { getKept, isIgnored } from "../cluster/keep.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import type { AnyReconcileHook, ObjectKey } from "../plugin/reconcile-types.ts";
+import { toLoggableError } from "../webhook/loaded-plugin.ts";
 import { getCaches, type ReconcilingPlugin } from "./watched-caches.ts";
 
 /** Provides the work queue keys (`namespace/name`) of the objects that a plugin must reconcile. */
@@ -53,7 +54,8 @@ function getOwnKeys(object: KubernetesObject): string[] {
  * Wraps a function in `reconcile.watches`. Errors are logged, because throwing would make the reflector relist. After
  * the first one, they are logged at debug level.
  */
-function createWatchMapper({ log, run }: ReconcilingPlugin, resource: string, watchFunction: WatchFunction): KeyMapper {
+function createWatchMapper(plugin: ReconcilingPlugin, resource: string, watchFunction: WatchFunction): KeyMapper {
+  const { log, run } = plugin;
   let hasFailed = false;
   return (object) => {
     try {
@@ -65,7 +67,7 @@ function createWatchMapper({ log, run }: ReconcilingPlugin, resource: string, wa
       const level = hasFailed ? "debug" : "error";
       hasFailed = true;
       log[level](
-        { err, resource },
+        { err: toLoggableError(plugin, err), resource },
         "reconcile.watches threw an error; objects that depend on this one are not reconciled",
       );
       return [];

@@ -61,6 +61,35 @@ describe("errors that could quote a Secret", () => {
     expectRedacted(server);
   });
 
+  it("hides the message of an error that goes to the logger from setup, but not the plugin's own text", async () => {
+    const logsErrors = definePlugin({
+      name: "one",
+      setup: ({ log }) => ({ log }),
+      validate: {
+        on: { "v1/secrets": ["CREATE"] },
+        handle({ object }, { state }) {
+          try {
+            parse(object);
+          } catch (error) {
+            state.log.warn({ err: "own text", error }, "cannot parse");
+          }
+        },
+      },
+    });
+    const server = await start([logsErrors()]);
+    await server.review(PATH, SECRET_REVIEW);
+    expectRedacted(server);
+    expect(printLog(server)).to.include("own text");
+  });
+
+  it("keeps the message for a custom resource whose plural is secrets", async () => {
+    const on = { "example.com/v1/secrets": ["CREATE"] } as const;
+    const handle = () => Promise.reject(new Error("no vault"));
+    const server = await start([definePlugin({ name: "one", validate: { on, handle } })()]);
+    await send(server, createReview({ resource: { group: "example.com", version: "v1", resource: "secrets" } }));
+    expect(printLog(server)).to.include("no vault");
+  });
+
   it("hides the message of an error in aroundReview", async () => {
     const server = await start([createValidator(() => {})], {
       aroundReview: ({ request }, next) => (request.name === "db" ? (parse(request.object) as never) : next()),

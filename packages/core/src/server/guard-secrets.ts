@@ -1,6 +1,7 @@
 /** Keeps the values of Secrets out of a server's errors. The tester and offline reviews show full errors. */
 import { isRecord } from "../json/values.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { includesValue, matchesResource } from "../k8s/rule.ts";
 import type { AroundReview } from "../layers/compose-layers.ts";
 import type { Logger } from "../logger.ts";
 import { redactError } from "../redact-error.ts";
@@ -22,7 +23,9 @@ export function guardSecrets(plugin: LoadedPlugin): LoadedPlugin {
   let hasRead = [...(access.writes.get(SECRETS) ?? [])].some((verb) => verb !== "delete");
   let hasReviewed = false;
   if (hasRead) redactUnattributedErrors();
+  const mayGetSecrets = hasRead || access.reads.has(SECRETS) || selectsSecrets(plugin);
   const secretGuard: SecretGuard = {
+    setupLog: mayGetSecrets ? redactLoggedErrors(log, () => hasRead || hasReviewed) : log,
     startReview(request, reviewLog) {
       if (!hasSecret(request)) return reviewLog;
       hasReviewed = true;
@@ -57,12 +60,18 @@ export function guardAroundReview(aroundReview: AroundReview): AroundReview {
   };
 }
 
-function hasSecret({ resource }: AdmissionRequest): boolean {
-  // The Secrets of the self-test are samples.
-  return resource.resource === "secrets" && selfTestLogKeys.getStore() === undefined;
+function selectsSecrets({ mutate, validate }: LoadedPlugin): boolean {
+  return [...(mutate?.rules ?? []), ...(validate?.rules ?? [])].some(
+    ({ apiGroups, resources }) => includesValue(apiGroups, "") && matchesResource(resources, "secrets", ""),
+  );
 }
 
-/** Returns a logger that redacts `err`, and the errors in other top-level fields, while `isActive` returns true. */
+function hasSecret({ resource }: AdmissionRequest): boolean {
+  // The Secrets of the self-test are samples.
+  return resource.group === "" && resource.resource === "secrets" && selfTestLogKeys.getStore() === undefined;
+}
+
+/** Returns a logger that redacts the errors in top-level fields while `isActive` returns true. */
 function redactLoggedErrors(log: Logger, isActive: () => boolean): Logger {
   const redact = (argument: unknown): unknown => (isActive() ? redactArgument(argument) : argument);
   const createLogMethod =
@@ -83,11 +92,10 @@ function redactLoggedErrors(log: Logger, isActive: () => boolean): Logger {
 
 function redactArgument(argument: unknown): unknown {
   if (argument instanceof Error || !isRecord(argument)) return redactIfError(argument);
-  const fields = Object.entries(argument).map(([key, value]) => {
-    // A reconciler's `err` is whatever it has thrown.
-    if (key === "err" && value !== undefined) return [key, redactError(value)];
-    return [key, Array.isArray(value) ? value.map(redactIfError) : redactIfError(value)];
-  });
+  const fields = Object.entries(argument).map(([key, value]) => [
+    key,
+    Array.isArray(value) ? value.map(redactIfError) : redactIfError(value),
+  ]);
   return Object.fromEntries(fields);
 }
 

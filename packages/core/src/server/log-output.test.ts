@@ -52,7 +52,8 @@ describe("LogOutput", () => {
     describe(isPiped ? "with a pipe" : "with a socket", () => {
       it("keeps a bounded backlog while nobody reads, and then counts the dropped lines", async () => {
         const child = run(
-          `logLines(1_500, 100_000);
+          `(await import("node:child_process")).execFileSync("true", { stdio: "inherit" });
+           logLines(1_500, 100_000);
            gc();
            gc();
            const { heapUsed, arrayBuffers } = process.memoryUsage();
@@ -72,7 +73,9 @@ describe("LogOutput", () => {
 
       it("writes a burst that exceeds the backlog in order, up to the last line before process.exit()", async () => {
         const child = run(
-          `process.on("exit", () => logLines(10, 100_000));
+          // The clock stands still, so that a busy machine doesn't look like a reader that has stopped.
+          `performance.now = () => 0;
+           process.on("exit", () => logLines(10, 100_000));
            logLines(1_000, 100);
            logLines(400, 100_000);
            process.exit();`,

@@ -66,6 +66,7 @@ export class LogOutput {
   #writeDirectly(line: string): boolean {
     let written = 0;
     try {
+      this.#unblock();
       written = writeSync(this.#fd, line);
     } catch {
       // `#flush` tries again, and handles the error.
@@ -90,6 +91,7 @@ export class LogOutput {
   /** Writes as much as the reader accepts right now, and schedules the rest. */
   #flush(): void {
     try {
+      this.#unblock();
       for (const bytes of this.#backlog) {
         while (this.#offset < bytes.length) {
           this.#offset += writeSync(this.#fd, bytes, this.#offset);
@@ -109,6 +111,12 @@ export class LogOutput {
       this.#droppedLines = 0;
       this.#reportDropped(lines);
     }
+  }
+
+  /** Starting a child process that inherits standard output makes it blocking. Node.js has no public way back. */
+  #unblock(): void {
+    if (this.#fd !== STDOUT_FD || process.platform === "win32") return;
+    (process.stdout as { _handle?: { setBlocking(isBlocking: boolean): void } })._handle?.setBlocking(false);
   }
 
   #retryLater(): void {

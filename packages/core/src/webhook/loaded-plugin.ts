@@ -98,6 +98,8 @@ export interface LoadedPlugin {
 
 /** Tracks whether a plugin has received a Secret, which its errors could then quote. @internal */
 export interface SecretGuard {
+  /** The logger for `setup`, which a plugin can keep and use in any review. */
+  readonly setupLog: Logger;
   /** Records that the plugin gets a request. Returns the logger for its handler, based on `log`. */
   startReview(request: AdmissionRequest, log: Logger): Logger;
   /**
@@ -109,7 +111,11 @@ export interface SecretGuard {
 }
 
 /** Returns an error of a plugin as it may be logged. @internal */
-export function toLoggableError({ secretGuard }: LoadedPlugin, error: unknown, request?: AdmissionRequest): unknown {
+export function toLoggableError(
+  { secretGuard }: Pick<LoadedPlugin, "secretGuard">,
+  error: unknown,
+  request?: AdmissionRequest,
+): unknown {
   return secretGuard === undefined ? error : secretGuard.redact(error, request);
 }
 
