@@ -33,7 +33,7 @@ export default definePlugin({
       if (added.size === 0) return;
       for (const { owner, hosts } of await cluster.list("v1/services")) {
         const host = hosts.split(",").find((candidate) => added.has(candidate));
-        if (host === undefined || owner === `${namespace}/${name}`) continue;
+        if (host === undefined || owner === [namespace, name].join("/")) continue;
         deny(`${host} belongs to the Service ${owner}`, { field: "metadata.annotations" });
       }
     },

@@ -1,4 +1,5 @@
 /** Ordinary requests that trigger the shipped plugins. */
+import assert from "node:assert/strict";
 import type { AdmissionRequest, KubernetesObject } from "@gatewright/core";
 import { creates, deletes, evicts, updates } from "@gatewright/testing";
 import { CUSTOM_RESOURCES, examples, GROUP, NAMESPACE } from "./shipped.ts";
@@ -58,7 +59,10 @@ export function createSamples(registry: string): AdmissionRequest[] {
       ...allowed,
       ...existing,
     ])
-    .map((object) => ({ ...object, metadata: { ...object.metadata, namespace: undefined } }) as KubernetesObject);
+    .map(
+      (object) =>
+        ({ ...object, metadata: { ...object.metadata, namespace: undefined } }) as unknown as KubernetesObject,
+    );
   const samples = [...ownObjects, ...exampleObjects].flatMap((object, index) => {
     const { kind } = object;
     const [resource] = Object.entries(CUSTOM_RESOURCES).find(([, custom]) => custom.kind === kind) ?? [];
@@ -68,8 +72,9 @@ export function createSamples(registry: string): AdmissionRequest[] {
     const oldObject = { ...other, metadata: { ...other.metadata, name: object.metadata?.name ?? "" } };
     return [creates(object, target), updates(oldObject, object, target), deletes(object, target)];
   });
-  const [oldPod = {}, oldDeployment = {}] = oldObjects;
-  const [pod = {}, deployment = {}] = ownObjects;
+  const [oldPod, oldDeployment] = oldObjects;
+  const [pod, deployment] = ownObjects;
+  assert(oldPod && oldDeployment && pod && deployment);
   const target = { ...options, namespace: NAMESPACE };
   const debugged = { ...oldPod, spec: { ephemeralContainers: [{ name: "debug", image: "busybox:1" }] } };
   return [

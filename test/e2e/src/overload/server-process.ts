@@ -50,7 +50,7 @@ const slowDeletions = definePlugin({
 });
 
 /** Unenforced mutators that run in parallel have their copies of the object in memory together. */
-const auditMutators = [..."abcdefgh"].map((name) => ({
+const auditMutators = ["a", "b", "c", "d", "e", "f", "g", "h"].map((name) => ({
   plugin: definePlugin({ name, mutate: { on, handle: () => delay(10) } })(),
   enforcement: "audit" as const,
 }));
