@@ -35,7 +35,9 @@ const slow = definePlugin({
   name: "slow",
   mutate: {
     on: { "*/*/*/*": ["CREATE", "UPDATE"] },
-    async handle(_request, { log }) {
+    async handle({ userInfo }, { log }) {
+      // The other webhooks call every mutator for the Pods of a workload, as its controller.
+      if (userInfo.username?.startsWith("system:")) return;
       log.info("holding a review");
       await delay(HOLD_MS);
     },
