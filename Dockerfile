@@ -5,16 +5,16 @@
 # docs/deploying.md describes its contents, and how to build an image with custom plugins.
 
 # The build output is platform-independent, so all target platforms share one build.
-FROM --platform=$BUILDPLATFORM node:24-trixie-slim@sha256:0820eaa85e07d0490446dd01d14707e17e6108a36988cf374899cd057eb3812d AS build
+FROM --platform=$BUILDPLATFORM node:26-trixie-slim AS build
 WORKDIR /build
 COPY . .
 # The root has the compiler.
-RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter gatewright-workspace --filter '@gatewright/image...'
+RUN npx -y pnpm@12.31.0 install --frozen-lockfile --filter gatewright-workspace --filter '@gatewright/image...'
 RUN npx tsc -b tools/image && node extras/inspector/build.ts
 RUN node tools/image/build.ts /app
 
 # Distroless has no shell or package manager, just Node, its libraries, CA certificates and a "nonroot" user.
-FROM gcr.io/distroless/nodejs24-debian13:nonroot@sha256:6abfcb367ebc291572c774c1592a986be2ab26a2486f73093401327495a5962a
+FROM gcr.io/distroless/nodejs26-debian13:nonroot
 WORKDIR /app
 # The files are owned by root, so the server can't modify its own code.
 COPY --from=build --chown=0:0 /app/node_modules ./node_modules

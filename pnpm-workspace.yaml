@@ -22,7 +22,7 @@ allowBuilds:
 
 # The version of the optional dependency `node`, which runs all scripts. Otherwise, pnpm compares
 # `engines` with the Node that only starts the installation, and warns for each package on Node 20.
-nodeVersion: 24.24.0
+nodeVersion: 26.15.1
 
 # `testing` depends on `server`, whose own tests use `testing`. The published packages have no cycle.
 ignoreWorkspaceCycles: true

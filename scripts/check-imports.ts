@@ -140,8 +140,7 @@ function checkCoreFoldersAreListed(root: string): Violation[] {
     }));
 }
 
-// Node.js 24.0 and 24.1 lack `import.meta.main`, and would skip the check.
-if (import.meta.main || process.argv[1] === import.meta.filename) {
+if (import.meta.main) {
   const { files, violations } = await checkImports(join(import.meta.dirname, ".."));
   for (const { rule, where, advice } of violations) console.error(`${rule}: ${advice}\n  ${where.join("\n  ")}\n`);
   console.log(`${files.length} files, ${violations.length} errors`);

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 
 if (!existsSync(new URL("../node_modules/node/bin/node", import.meta.url))) {
   const [major, minor] = process.versions.node.split(".").map(Number);
-  const isSupported = major > 22 || (major === 22 && minor >= 19);
-  // The first releases of Node.js 23 can't run TypeScript, and neither can some distributions' builds.
+  const isSupported = major > 26 || (major === 26 && minor >= 15);
+  // Some distributions' builds can't run TypeScript.
   if (isSupported && process.features.typescript) {
     console.log(
       `Using this machine's Node.js ${process.versions.node}, because the optional pinned one wasn't installed`,
@@ -14,7 +14,7 @@ if (!existsSync(new URL("../node_modules/node/bin/node", import.meta.url))) {
     const problem = isSupported ? "can't run TypeScript" : "is too old";
     const advice = isSupported
       ? "Install an official build of the latest LTS release, and don't turn off type stripping in NODE_OPTIONS."
-      : "Install Node.js 22.19 or later, preferably the latest LTS release.";
+      : "Install Node.js 26.15 or later, preferably the latest LTS release.";
     console.error(
       `The pinned Node.js wasn't installed, and this machine's Node.js ${process.versions.node} ${problem}.\n` +
         `${advice} After a network error, just try again.`,

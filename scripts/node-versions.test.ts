@@ -37,8 +37,6 @@ describe("the supported Node.js versions", () => {
   it("start at the oldest one in every package and template", () => {
     const ranges = findMatches('"node": "[>^].*"', /package\.json$/);
     expect(ranges.filter((range) => !range.endsWith(`">=${oldest}"`))).to.deep.equal([
-      // Sigstore's client requires these.
-      'extras/plugin-image-signatures/package.json:"node": "^22.22.2 || >=24.15"',
       // This Node.js only starts the installation, which brings its own.
       'package.json:"node": ">=20"',
     ]);

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
 
 /** The oldest and the newest Node.js that we support. `node-versions.test.ts` finds the places that must agree. */
-export const nodeVersions = { oldest: "22.19", newest: "26" };
+export const nodeVersions = { oldest: "26.15", newest: "26" };
 
 /** Whether this clone has its pinned Node.js. It's an optional dependency, which pnpm skips if the download fails. */
 export const hasPinnedNode = existsSync(new URL("../node_modules/node/bin/node", import.meta.url));

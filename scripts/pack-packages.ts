@@ -39,7 +39,7 @@ export function packPackages(folder: string): string[] {
       "--loglevel=error",
       "-y",
       "-p",
-      "pnpm@12.21.0",
+      "pnpm@12.31.0",
       "pnpm",
       "-r",
       ...filters,

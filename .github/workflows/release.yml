@@ -23,8 +23,8 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 24, package-manager-cache: false }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+        with: { node-version: 26, package-manager-cache: false }
+      - run: npx -y pnpm@12.31.0 install --frozen-lockfile
       - run: npm run pack:packages
       - name: Publish the packages that npm does not have yet
         run: |
@@ -48,7 +48,7 @@ jobs:
         with: { persist-credentials: false }
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 24, package-manager-cache: false }
+        with: { node-version: 26, package-manager-cache: false }
       - name: Write the Helm chart
         run: |
           npm run setup

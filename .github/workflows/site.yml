@@ -13,8 +13,8 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with: { node-version: 24 }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+        with: { node-version: 26 }
+      - run: npx -y pnpm@12.31.0 install --frozen-lockfile
       - run: npm run build:site
       - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0
         with: { path: tools/site/dist }

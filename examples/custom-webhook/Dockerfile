@@ -1,11 +1,11 @@
-FROM node:24-trixie-slim AS build
+FROM node:26-trixie-slim AS build
 WORKDIR /build
 COPY . .
 RUN npm ci
 RUN npm run build
 RUN npm prune --omit=dev
 
-FROM gcr.io/distroless/nodejs24-debian13:nonroot
+FROM gcr.io/distroless/nodejs26-debian13:nonroot
 WORKDIR /app
 COPY --from=build --chown=0:0 /build/package.json package.json
 COPY --from=build --chown=0:0 /build/node_modules node_modules

@@ -11,7 +11,7 @@ import { SIGNATURE_PREDICATE, verifySignature } from "./verify-signature.ts";
 
 const root = readPackagedRoot();
 const keys = generateKeyPairSync("ec", { namedCurve: "P-256" });
-const signer = { publicKey: String(keys.publicKey.export({ type: "spki", format: "pem" })) };
+const signer = { publicKey: keys.publicKey.export({ type: "spki", format: "pem" }) };
 const toDigest = (text: string) => `sha256:${createHash("sha256").update(text).digest("hex")}`;
 const digest = toDigest("image");
 const mediaType = "application/vnd.dev.sigstore.bundle.v0.3+json";

@@ -226,7 +226,7 @@ describe("image-signatures with cosign and a registry", () => {
 
     it("accepts an RSA signature with SHA-512, as cosign does", async () => {
       const keys = generateKeyPairSync("rsa", { modulusLength: 2048 });
-      const publicKey = String(keys.publicKey.export({ type: "spki", format: "pem" }));
+      const publicKey = keys.publicKey.export({ type: "spki", format: "pem" });
       const digest = await registry.push("shop/web:sha512");
       const image = `${registry.direct}/shop/web@${digest}`;
       const payload = await registry.run("cosign", "generate", image);

@@ -12,7 +12,7 @@ import { matchesIdentity } from "./signers.ts";
 import { readPackagedRoot } from "./trusted-root.ts";
 
 const keys = generateKeyPairSync("ec", { namedCurve: "P-256" });
-const signedBy = [{ publicKey: String(keys.publicKey.export({ type: "spki", format: "pem" })) }];
+const signedBy = [{ publicKey: keys.publicKey.export({ type: "spki", format: "pem" }) }];
 const toConfig = (...rules: Config["rules"]): Config => ({
   rules,
   allowUnsigned: [],
@@ -166,7 +166,7 @@ describe("image-signatures without a registry", () => {
       [{ ...signedBy[0], sourceRepository: "a" }, "needs either"],
       [{ publicKey: "cosign.pub" }, "PEM"],
       [{ issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" }, "untrusted identities"],
-      [{ publicKey: String(keys.privateKey.export({ type: "pkcs8", format: "pem" })) }, "private"],
+      [{ publicKey: keys.privateKey.export({ type: "pkcs8", format: "pem" }) }, "private"],
       [{ publicKey: String(signedBy[0]?.publicKey).repeat(2) }, "several keys"],
       [{ issuer: "https://*.example.com", identity: "a@example.com" }, "exact URL"],
       [{ issuer, identity: "https://github.com/example/.*" }, "regular expression"],

@@ -204,6 +204,6 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
     webhook({ rewrite: (pem) => build({}).pem.replace(/\n.{9}/, "\n") + pem }),
   "caBundle with a private key": () =>
     webhook({
-      rewrite: (pem) => build({}).key.export({ type: "pkcs8", format: "pem" }).toString() + pem,
+      rewrite: (pem) => build({}).key.export({ type: "pkcs8", format: "pem" }) + pem,
     }),
 };

@@ -24,5 +24,5 @@ export function createCa(name: string, issuer?: BuiltCertificate, spec: Certific
 export function issuePair(ca: BuiltCertificate, name: string, hosts: string[] = []): { cert: string; key: string } {
   const extensions = [extendedKeyUsage(SERVER_AUTH, CLIENT_AUTH), altNames("localhost", "127.0.0.1", ...hosts)];
   const { pem, key } = build({ subject: commonName(name), extensions }, ca);
-  return { cert: pem, key: key.export({ type: "pkcs8", format: "pem" }) as string };
+  return { cert: pem, key: key.export({ type: "pkcs8", format: "pem" }) };
 }

@@ -1,5 +1,5 @@
 // Random JSON objects, and random edits. Tests apply the same edits to a mutator's copy and to a reference.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 

@@ -1,5 +1,5 @@
 // A model of rollouts: random pairs of configurations, an API server that calls the old webhooks, and real reviewers.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ALLOWED } from "../src/admission/outcome.ts";
 import type { ReviewHandler } from "../src/admission/reviewer.ts";
 import { createPipeline } from "../src/pipeline/pipeline.ts";

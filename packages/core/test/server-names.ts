@@ -6,7 +6,7 @@ import { altNames, build } from "./build-certificate.ts";
 
 /**
  * Returns the SNI that a client sends to a TLS server at 127.0.0.1. The client must reject the server's self-signed
- * certificate. Node 26 rejects an IP address as SNI, but Node 24 only warns, so a test has to check on the server.
+ * certificate. Node.js rejects an IP address as SNI.
  */
 export async function readServerNames(connect: (url: string) => Promise<unknown>): Promise<string[]> {
   const { pem, key } = build({ extensions: [altNames("127.0.0.1")] });

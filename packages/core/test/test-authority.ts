@@ -39,7 +39,7 @@ export async function createAuthority(name = "Test CA"): Promise<Authority> {
           ...request,
         },
       );
-      return { cert: leaf, key: leafKey.export({ type: "pkcs8", format: "pem" }) as string };
+      return { cert: leaf, key: leafKey.export({ type: "pkcs8", format: "pem" }) };
     },
   };
 }

@@ -75,7 +75,7 @@ describe("integers beyond 2^53 that a plugin reads and writes, with a real API s
       reconcile: {
         resource: ORDERS,
         async handle({ name, object }, { cluster }) {
-          if (pending.delete(name)) await handle(object as Order, cluster as AnyCluster);
+          if (pending.delete(name)) await handle(object as Order, cluster);
         },
       },
     })();

@@ -46,7 +46,7 @@ describe("withMembers(config, deadline, use), with TLS to an IP address", () => 
     return { received, handshakes, problem: member && "problem" in member ? member.problem : "" };
   }
 
-  // Node 24 only warns about an IP address in the SNI, so these tests check what the server receives.
+  // Node.js rejects an IP address as SNI, so these tests check what the server receives.
   it("accepts a certificate for the address in the URL, without sending the address as SNI", async () => {
     expect((await call("127.0.0.1")).received).to.deep.equal(["etcd.invalid"]);
   });

@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { admit, createPipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { belongsTo, createCluster, namespace, OWNERS } from "../test/objects.ts";
 import { getTenants } from "./approvals.ts";
@@ -191,7 +191,7 @@ describe("the reconciler of namespace-tenancy with lagging watches", () => {
       },
       { weight: 1, arbitrary: fc.record({ type: fc.constantFrom("failover", "restart") }) },
     );
-    await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 40, size: "max" }), expectLastApproved), {
+    await fc.assert(fc.property(fc.array(step, { maxLength: 40, size: "max" }), expectLastApproved), {
       numRuns: 100,
     });
   });

@@ -1,7 +1,7 @@
 import { definePlugin } from "@gatewright/core";
 import { admit, createPipeline, creates, type Pipeline } from "@gatewright/testing";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { after, before, describe, it } from "mocha";
 import { type ContainerSecurity, createPod, type PodSecurity, withManagedFields } from "../test/pod.ts";
 import plugin from "./index.ts";
@@ -105,7 +105,7 @@ describe("run-as-nonroot, for any Pod", () => {
   };
 
   const test = (name: string, check: (pod: PodSecurity) => Promise<void>) =>
-    it(name, () => fc.assert(fc.asyncProperty(pods, check), { examples: [[{ containers: [nonRoot] }]] }));
+    it(name, () => fc.assert(fc.property(pods, check), { examples: [[{ containers: [nonRoot] }]] }));
 
   test("is idempotent", async (pod) => {
     for (const pipeline of [lenient, strict]) {
@@ -151,7 +151,7 @@ describe("run-as-nonroot, for any Pod", () => {
   it("gives the same result whether an injector runs before or after it", () => {
     const configs = fc.constantFrom({}, { strict: true }, { runAsUser: null });
     const lists = fc.constantFrom("containers", "initContainers");
-    const property = fc.asyncProperty(pods, runAs, lists, configs, async (pod, own, list, config) => {
+    const property = fc.property(pods, runAs, lists, configs, async (pod, own, list, config) => {
       const [ours, injector] = [plugin(config), createInjector(list, own)];
       const results = [];
       for (const [first, second] of [
@@ -178,7 +178,7 @@ describe("run-as-nonroot, for any Pod", () => {
   });
 
   it("lets kubectl debug start a root image, unless the Pod itself sets runAsNonRoot", () => {
-    const property = fc.asyncProperty(pods, async (pod) => {
+    const property = fc.property(pods, async (pod) => {
       if (pod.securityContext?.runAsNonRoot === true) return;
       const { spec, patches } = await create(lenient, pod);
       const uid = getStartUid(spec, { name: "debugger" }, 0);

@@ -3,7 +3,7 @@ import { generateKeyPairSync } from "node:crypto";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
 import { admit, createFakeCluster, creates, deletes, updates } from "@gatewright/testing";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { readRecipeFile, names as recipes } from "../../../examples/recipes/test/recipes.ts";
@@ -66,7 +66,7 @@ async function assertNamesAreData(plugin: Factory, scenarios: Scenario[]): Promi
     parts: fc.subarray(PARTS, { minLength: 1 }),
     name: fc.constantFrom(...INHERITED),
   });
-  const property = fc.asyncProperty(renamings, async ({ target: { scenario, from }, parts, name }) => {
+  const property = fc.property(renamings, async ({ target: { scenario, from }, parts, name }) => {
     // Change only the last letter, so that both names match the same patterns and sort alike.
     const harmless = name.replace(/[a-z](?=_*$)/, "q");
     const reviewAs = (to: string) => review(plugin, rename(scenario, parts, from, to)).catch(String);

@@ -1,6 +1,6 @@
 /** The objects of a cluster and random requests for them, for the comparison with a real API server. */
 import type { KubernetesObject, Operation } from "@gatewright/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** The label sets of objects. The selectors in `generated-webhooks.ts` tell them apart. */
 const LABELS = [undefined, { team: "a" }, { team: "b" }, { team: "a", tier: "web" }];

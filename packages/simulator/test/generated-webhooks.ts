@@ -1,6 +1,6 @@
 /** Random webhooks for the comparison with a real API server, and their responses. */
 import type { AdmissionRequest, PatchOperation } from "@gatewright/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Generates `rare` with a probability of 1 in `times`, and `usual` otherwise. */
 const rarely = <A, B>(times: number, rare: fc.Arbitrary<A>, usual: fc.Arbitrary<B>) =>

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { type AdmissionObject, definePlugin } from "@gatewright/core";
 import { type ApiResponse, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { before, describe, it } from "mocha";
 import { type Edit, edit, edits, objects } from "../../../packages/core/test/json-trees.ts";
 import { useTestBed } from "./test-fixture.ts";
@@ -32,9 +32,10 @@ const scalars = fc.oneof(
 );
 const int64 = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).filter((n) => !Number.isSafeInteger(Number(n)));
 
-function generateCases(leaves: fc.Arbitrary<unknown>, prefix: string): Case[] {
+async function generateCases(leaves: fc.Arbitrary<unknown>, prefix: string): Promise<Case[]> {
   const editedObject = fc.tuple(objects(leaves), edits(fc.oneof(scalars, objects(scalars))));
-  return fc.sample(editedObject, { seed, numRuns: caseCount }).map(([sent, script], index) => ({
+  const samples = await fc.sample(editedObject, { seed, numRuns: caseCount });
+  return samples.map(([sent, script], index) => ({
     name: `${prefix}-${index}`,
     sent: sortKeys(sent as Case["sent"]),
     script,
@@ -119,7 +120,7 @@ describe("a custom resource that a plugin changes", () => {
   }
 
   it(`is stored exactly as the plugin left it, for ${caseCount} random changes`, async () => {
-    const cases = generateCases(scalars, "tree");
+    const cases = await generateCases(scalars, "tree");
     const { responses, stored } = await create(cases);
     for (const sample of cases) {
       const expected = structuredClone(sample.sent);
@@ -132,7 +133,7 @@ describe("a custom resource that a plugin changes", () => {
   });
 
   it(`keeps the precision of integers above 2^53, for ${caseCount} random objects`, async () => {
-    const cases = generateCases(fc.oneof(scalars, int64), "exact");
+    const cases = await generateCases(fc.oneof(scalars, int64), "exact");
     const { responses, stored } = await create(cases);
     let relocatedCount = 0;
     for (const sample of cases) {

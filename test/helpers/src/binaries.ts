@@ -117,7 +117,7 @@ interface FindOptions {
 }
 
 /**
- * Finds binaries in the user's cache. Otherwise builds them there with Go 1.26 or newer.
+ * Finds binaries in the user's cache. Otherwise builds them there with Go 1.27 or newer.
  *
  * @returns the folder with the binaries
  * @throws {ControlPlaneUnavailable} if the build fails, for example without Go
@@ -149,7 +149,7 @@ async function findOrBuild(
     const reason = error instanceof Error ? error.message : String(error);
     throw new ControlPlaneUnavailable(
       "NOTHING_FOUND",
-      `Cannot build ${name} ${version} for tests: ${reason}. The build needs Go 1.26 or newer.`,
+      `Cannot build ${name} ${version} for tests: ${reason}. The build needs Go 1.27 or newer.`,
       { cause: error },
     );
   }

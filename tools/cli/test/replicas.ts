@@ -73,7 +73,7 @@ function forwardPorts(kubelet: ReturnType<typeof createServer>, getPort: (pod: s
         requestedPort === DEFAULT_INSPECTOR_PORT
           ? connect(getPort(pod) ?? CLOSED_PORT, "127.0.0.1")
           : connect(requestedPort, getOwnAddress() ?? "");
-      target.on("data", (data) => write(DATA_CHANNEL, data));
+      target.on("data", (data: Buffer) => write(DATA_CHANNEL, data));
       target.on("error", ({ message }) => write(ERROR_CHANNEL, Buffer.from(message)));
       target.on("close", () => client.close());
       client.on("message", (data: Buffer) => target.write(data.subarray(1)));

@@ -212,6 +212,6 @@ function parseOptions(args: string[]) {
  */
 function assertSupportedNode(): void {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > 22 || (major === 22 && minor >= 19)) return;
-  throw new Error(`Node ${process.versions.node} is too old: Gatewright needs 22.19 or newer`);
+  if (major > 26 || (major === 26 && minor >= 15)) return;
+  throw new Error(`Node ${process.versions.node} is too old: Gatewright needs 26.15 or newer`);
 }

@@ -21,7 +21,7 @@ function toPrintable(text: string): string {
 export const REQUIREMENTS = "Run it in a clone of Gatewright, with bash or zsh.";
 const toInstallSpec = (name: string) => `./vendor/${name.replace("@", "").replace("/", "-")}.tgz`;
 /* after-release
-export const REQUIREMENTS = "It needs bash or zsh, and Node 22.19 or newer.";
+export const REQUIREMENTS = "It needs bash or zsh, and Node 26.15 or newer.";
 const toInstallSpec = (name: string) => name;
 */
 

@@ -1,5 +1,5 @@
 import type { DeepReadonly, Kinds } from "@gatewright/core";
-import { listContainers } from "../containers.ts";
+import { type ContainerWithPath, listContainers } from "../containers.ts";
 import { toText } from "../shapes.ts";
 
 export type Pod = DeepReadonly<Kinds["v1/pods"]>;
@@ -20,8 +20,10 @@ export const MAX_VIOLATIONS = 100;
  */
 export type Control = (pod: Pod, version: number) => readonly Violation[];
 
+type SecurityContext = NonNullable<(Pod["spec"] | ContainerWithPath["container"])["securityContext"]>;
+
 /** Returns the `securityContext` of the Pod, and then those of all containers, with their paths. */
-export function listSecurityContexts(pod: Pod) {
+export function listSecurityContexts(pod: Pod): { path: string; context: SecurityContext }[] {
   return [
     { path: "spec.securityContext", context: pod.spec.securityContext ?? {} },
     ...listContainers(pod).map(({ path, container }) => ({

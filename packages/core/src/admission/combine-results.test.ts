@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
@@ -26,7 +26,7 @@ const combine = (...results: PluginResult[]) => combineResults(results);
 const denying = (message: string) => ({ denials: [{ message }] });
 
 describe("combineResults(results): Outcome", () => {
-  it("returns the denials, errors and patch of enforced plugins in order, and prefers a denial to an error", () => {
+  it("returns the denials, errors and patch of enforced plugins in order, and prefers a denial to an error", async () => {
     const pluginSpec = fc.record({
       denialCount: fc.nat({ max: 2 }),
       broken: fc.boolean(),
@@ -34,7 +34,7 @@ describe("combineResults(results): Outcome", () => {
     });
     const countFindings = ({ denials, changes, error }: PluginResult) =>
       denials.length + changes.length + (error ? 1 : 0);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pluginSpec, { maxLength: 6 }), fc.boolean(), (pluginSpecs, patched) => {
         const results = pluginSpecs.map(({ denialCount, broken, enforcement }, index) => {
           const denials = Array.from({ length: denialCount }, (_, n) => ({ message: `${index}.${n}` }));

@@ -1,7 +1,7 @@
 import { mock } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createWorkloadRequest, podRequest } from "../../test/reviews.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
@@ -102,7 +102,7 @@ describe("a failing plugin", () => {
 
   it("never changes a decision in warn or audit mode", async () => {
     const broken = fc.record({ ...pluginFields, handler: failing, enforcement: unenforced });
-    const property = fc.asyncProperty(webhookCases, broken, fc.nat(3), async (webhooks, plugin, position) => {
+    const property = fc.property(webhookCases, broken, fc.nat(3), async (webhooks, plugin, position) => {
       const withPlugin = webhooks.map((webhook) => ({
         ...webhook,
         plugins: (webhook.plugins as PluginCase[]).toSpliced(position, 0, plugin),
@@ -128,7 +128,7 @@ describe("a failing plugin", () => {
   });
 
   it("stops neither a Pod nor its Deployment if it's a fail-open mutator", async () => {
-    const property = fc.asyncProperty(webhookCases, failing, fc.nat(2), async (webhooks, handler, position) => {
+    const property = fc.property(webhookCases, failing, fc.nat(2), async (webhooks, handler, position) => {
       const withMutator = (webhooks as WebhookCase[]).toSpliced(position, 0, {
         failurePolicy: "Ignore",
         podTemplates: "off",

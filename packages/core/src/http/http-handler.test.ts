@@ -70,6 +70,13 @@ describe("createHttpHandler(options): HttpHandler", () => {
     ],
     "a path in upper case": [PATH.toUpperCase(), {}, 404, `there is no webhook at ${PATH.toUpperCase()}`],
     "a path with a trailing slash": [`${PATH}/`, {}, 404, `there is no webhook at ${PATH}/`],
+    // Middleware may compare the path, so no other spelling may reach a webhook.
+    "a path with an encoded letter": [
+      "/%76alidate/pods.example.com",
+      {},
+      404,
+      "there is no webhook at /%76alidate/pods.example.com",
+    ],
     "a path with invalid percent-encoding": ["/%zz/%", {}, 404, "there is no webhook at /%zz/%"],
     "another content type": [
       PATH,

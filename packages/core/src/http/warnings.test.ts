@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { truncateWarnings } from "./warnings.ts";
 
@@ -72,13 +72,13 @@ describe("truncateWarnings(warnings): string[]", () => {
     expect(shownByApiServer(sent)).to.deep.equal(sent);
   });
 
-  it("returns only warnings that the API server neither drops nor shortens", () => {
+  it("returns only warnings that the API server neither drops nor shortens", async () => {
     const texts = fc.oneof(
       fc.string({ unit: "binary", maxLength: 40 }),
       fc.string({ unit: "grapheme", minLength: 200, maxLength: 300 }),
       fc.constantFrom("\n", "a\nb", "\u0000", "\v", "\ud800"),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(texts, { maxLength: 30 }), (given) => {
         const sent = truncateWarnings(given);
         expect(shownByApiServer(sent)).to.deep.equal(sent);

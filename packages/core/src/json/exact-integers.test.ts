@@ -1,6 +1,6 @@
 import { mock } from "node:test";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { parseJson, restoreDigits } from "./exact-integers.ts";
 import { createPatch } from "./json-patch.ts";
@@ -42,9 +42,9 @@ describe("parseJson(text): { value, digits }", () => {
     expect(roundTrip(text)).to.equal(text);
   });
 
-  it("finds the end of a string, whatever escapes it has", () => {
+  it("finds the end of a string, whatever escapes it has", async () => {
     const string = fc.string({ unit: fc.constantFrom('"', "\\", "\n", ",", "9007199254740993") });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(string), (strings) => {
         const text = `[${strings.map((item) => `${JSON.stringify(item)},9007199254740993`).join()}]`;
         expect(roundTrip(text)).to.equal(text);

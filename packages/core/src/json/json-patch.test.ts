@@ -1,6 +1,6 @@
 import { deepStrictEqual } from "node:assert/strict";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { applyPatch } from "../../test/json-patch.ts";
 import { edit, edits, objects } from "../../test/json-trees.ts";
@@ -27,9 +27,9 @@ function patchOf(text: string, change: (copy: object) => void): PatchOperation[]
 }
 
 describe("createPatch(before, after, digits): PatchOperation[]", () => {
-  it("returns a patch that turns the original into the mutated object", () => {
+  it("returns a patch that turns the original into the mutated object", async () => {
     const values = fc.oneof(leaves, objects(leaves));
-    fc.assert(
+    await fc.assert(
       fc.property(objects(leaves), edits(values), (original, script) => {
         const text = JSON.stringify(original);
         const desired = JSON.parse(text) as object;
@@ -73,10 +73,10 @@ function withNumbersAsText(patch: readonly PatchOperation[]): PatchOperation[] {
 }
 
 describe("createPatch(before, after, digits): integers beyond 2^53", () => {
-  it("preserves their exact digits", () => {
+  it("preserves their exact digits", async () => {
     let large = 0;
     const scripts = edits(fc.constantFrom("new", { a: "new" }, ["new", { b: "new" }]));
-    fc.assert(
+    await fc.assert(
       fc.property(exactTexts, scripts, ({ exact, text }, script) => {
         const desired = JSON.parse(exact) as object;
         edit(desired, script);

@@ -36,8 +36,7 @@ export type Unvalidated<T> = {
 
 /** A required key stays required, so that the compiler finds a field that is forgotten in a new object. */
 type UnvalidatedField<T, K extends keyof T> =
-  | UnvalidatedValue<T[K]>
-  | (Record<never, never> extends Pick<T, K> ? never : undefined);
+  UnvalidatedValue<T[K]> | (Record<never, never> extends Pick<T, K> ? never : undefined);
 
 type UnvalidatedValue<T> = unknown extends T
   ? T

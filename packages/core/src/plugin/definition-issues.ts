@@ -197,5 +197,4 @@ type Correction<Key> = Key extends keyof Kinds
 type InAnyGroup<Name extends string> = string extends Name ? never : Extract<keyof Kinds, `${string}/${Plurals<Name>}`>;
 
 type Plurals<Name extends string> =
-  | `${Lowercase<Name>}${"" | "s" | "es"}`
-  | (Lowercase<Name> extends `${infer Stem}y` ? `${Stem}ies` : never);
+  `${Lowercase<Name>}${"" | "s" | "es"}` | (Lowercase<Name> extends `${infer Stem}y` ? `${Stem}ies` : never);

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { anyRollout, listEnforced, type Rollout, type Run, rollOut, type Webhook } from "../../test/rollout-model.ts";
 
@@ -36,7 +36,7 @@ describe("a rollout in which old and new replicas get the calls of the old webho
   this.timeout(600_000);
 
   it("skips no plugin, repeats no side effect, mutates with no other options, and fails only if it must", async () => {
-    const property = fc.asyncProperty(anyRollout, async (rollout) => {
+    const property = fc.property(anyRollout, async (rollout) => {
       // A swap of selectors can change the version of a plugin for a namespace.
       const isSimple = rollout.edits.length === 1 && !/version|swap two selectors/.test(String(rollout.edits));
       const isSeamless = isSimple || !mayFail(rollout);
@@ -65,7 +65,7 @@ describe("a rollout in which old and new replicas get the calls of the old webho
   });
 
   it("skips no plugin with another key, and no listing in a simple change", async () => {
-    const property = fc.asyncProperty(anyRollout, async (rollout) => {
+    const property = fc.property(anyRollout, async (rollout) => {
       const isSimple = rollout.edits.length === 1 && /rename|reorder|change the selector/.test(String(rollout.edits));
       const format = isSimple ? toLabel : toName;
       for (const [request, results] of await rollOut(rollout, "another secret")) {

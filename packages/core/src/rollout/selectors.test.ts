@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { matchesLabels } from "../k8s/label-selector.ts";
 import { covers, isDisjoint, type Selectors, toSelectors } from "./selectors.ts";
@@ -19,14 +19,14 @@ const select = ({ namespaceSelector }: Selectors) =>
   namespaces.filter((labels) => matchesLabels(namespaceSelector, labels));
 
 describe("covers(wide, narrow) and isDisjoint(a, b)", () => {
-  it("are only true if that holds for every namespace", () => {
+  it("are only true if that holds for every namespace", async () => {
     const property = fc.property(anySelectors, anySelectors, (a, b) => {
       expect(covers(a, a)).to.equal(true);
       if (covers(a, b)) expect(select(a)).to.include.members(select(b));
       if (isDisjoint(a.namespaceSelector, b.namespaceSelector))
         expect(select(a).filter((one) => select(b).includes(one))).to.deep.equal([]);
     });
-    fc.assert(property, { seed: 155, numRuns: 2_000 });
+    await fc.assert(property, { seed: 155, numRuns: 2_000 });
   });
 
   it("compares object selectors, match conditions and default exclusions too", () => {

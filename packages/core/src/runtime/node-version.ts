@@ -6,7 +6,7 @@ import { GatewrightError } from "../errors.ts";
  */
 export function assertSupportedNode(): void {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > 22 || (major === 22 && minor >= 19)) return;
-  const message = `Node ${process.versions.node} is too old: Gatewright needs 22.19 or newer`;
+  if (major > 26 || (major === 26 && minor >= 15)) return;
+  const message = `Node ${process.versions.node} is too old: Gatewright needs 26.15 or newer`;
   throw new GatewrightError("GW_NODE_TOO_OLD", message);
 }

@@ -24,7 +24,7 @@ async function selfSignedRsa(modulusLength: number): Promise<CertificatePem> {
   const key = createPrivateKey({ key: pkcs8, type: "pkcs8", format: "der" });
   return {
     cert: certificate.toString("pem"),
-    key: key.export({ type: "pkcs8", format: "pem" }) as string,
+    key: key.export({ type: "pkcs8", format: "pem" }),
   };
 }
 
@@ -55,7 +55,7 @@ describe("verifyCertificate(pem, names)", () => {
   });
 
   it("accepts EC keys in PKCS#8 and SEC1 format", () => {
-    const sec1 = createPrivateKey(pair.key).export({ type: "sec1", format: "pem" }) as string;
+    const sec1 = createPrivateKey(pair.key).export({ type: "sec1", format: "pem" });
     const parameters = "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n";
     for (const key of [pair.key, sec1, parameters + sec1]) {
       expect(() => verifyCertificate({ cert: pair.cert, key })).not.to.throw();
@@ -64,7 +64,7 @@ describe("verifyCertificate(pem, names)", () => {
 
   it("accepts RSA keys in PKCS#8 and PKCS#1 format, and rejects keys that are too short for TLS", async () => {
     const rsa = await selfSignedRsa(2048);
-    const pkcs1 = createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" }) as string;
+    const pkcs1 = createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" });
     expect(() => verifyCertificate(rsa)).not.to.throw();
     expect(() => verifyCertificate({ ...rsa, key: pkcs1 })).not.to.throw();
     expect(await getRejection(await selfSignedRsa(512))).to.match(/OpenSSL rejected a\/tls\.crt: .*too small/);
@@ -76,7 +76,7 @@ describe("verifyCertificate(pem, names)", () => {
       format: "pem",
       cipher: "aes-256-cbc",
       passphrase: "secret",
-    }) as string;
+    });
     const damaged = pair.cert.replace(/\n.{10}/, "\nAAAAAAAAAA");
     const badCert = /^a\/tls\.crt contains a malformed or incomplete certificate$/;
     const badKey = /^a\/tls\.key must be a PEM private key without a passphrase$/;

@@ -145,7 +145,7 @@ describe("ensureDevelopmentCertificate(options)", () => {
   });
 
   const createRsaKey = () =>
-    generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs8", format: "pem" }) as string;
+    generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs8", format: "pem" });
   const createWithExpiredCa = async () => createCertificate(await createCa(-1), HOSTS);
 
   for (const [scenario, createFiles] of Object.entries({

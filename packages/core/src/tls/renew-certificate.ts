@@ -71,7 +71,7 @@ export async function createCertificate(ca: SigningCa, hosts: readonly string[],
     hosts: [...new Set(hosts)],
     usage: "serverAuth",
   });
-  const toPem = (keyObject: KeyObject) => keyObject.export({ type: "pkcs8", format: "pem" }) as string;
+  const toPem = (keyObject: KeyObject) => keyObject.export({ type: "pkcs8", format: "pem" });
   return { "tls.crt": cert, "tls.key": toPem(key), "ca.crt": ca.cert, "ca.key": toPem(ca.key) };
 }
 

@@ -15,7 +15,7 @@ import { applySourceMaps, createStackReader, formatStack, getActivity, type Stac
 const CPU_LIMIT_MS = 2_500;
 
 /** Termination depends on details of V8, so add a major version only once `test/e2e/src/watchdog` passes on it. */
-const TESTED_NODE_VERSIONS = [22, 24, 26];
+const TESTED_NODE_VERSIONS = [26];
 
 const INSPECTOR_CHECK_MS = 1_000;
 

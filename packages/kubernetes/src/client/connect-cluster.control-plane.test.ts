@@ -53,7 +53,7 @@ describe("connectCluster({ kubeconfig }), with a real API server", () => {
   });
 
   it("verifies the certificate against an IP address in tls-server-name, without sending it as SNI", async () => {
-    // Node 26 rejects an IP address as SNI, but Node 24 only warns.
+    // Node.js rejects an IP address as SNI.
     const names: unknown[] = [];
     const onConnected = (message: unknown) => names.push((message as { socket: TLSSocket }).socket.servername);
     subscribe("undici:client:connected", onConnected);

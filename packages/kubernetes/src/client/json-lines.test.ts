@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { collect } from "../../test/collect.ts";
 import { readLines } from "./response-body.ts";
@@ -12,10 +12,10 @@ describe("readLines(chunks, parse)", () => {
   it("returns all non-empty lines, however the text is divided into chunks", async () => {
     const text = fc.string({ unit: "grapheme" }).map((line) => line.replaceAll(/\n/g, ""));
     await fc.assert(
-      fc.asyncProperty(fc.array(text), fc.infiniteStream(fc.nat(9)), async (lines, sizes) => {
+      fc.property(fc.array(text), fc.iterator(fc.nat(9), { minLength: Infinity }), async (lines, sizes) => {
         const bytes = Buffer.from(lines.map((line) => `${line}\n`).join(""));
         const chunks = [];
-        for (let at = 0; at < bytes.length; ) {
+        for (let at = 0; at < bytes.length;) {
           const size = sizes.next().value as number;
           chunks.push(bytes.subarray(at, at + size));
           at += size;

@@ -30,8 +30,7 @@ type Connection = Pick<ClusterConnection, "get" | "create" | "apply" | "update" 
 
 /** `skipped` means that the probe couldn't run, so it says nothing about the server. */
 type FirstInstallationResult =
-  | { readonly state: "reached" }
-  | { readonly state: "unreachable" | "skipped"; readonly reason: string };
+  { readonly state: "reached" } | { readonly state: "unreachable" | "skipped"; readonly reason: string };
 
 /** Returns whether a configuration has any webhook besides the reachability webhook. */
 export function hasPluginWebhook({ metadata, webhooks = [] }: LiveConfiguration): boolean {

@@ -42,9 +42,9 @@ function formatUnowned({ namespaces }: ClusterObjects): string {
 }
 
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-const isSupportedNode = major > 22 || (major === 22 && minor >= 19);
+const isSupportedNode = major > 26 || (major === 26 && minor >= 15);
 if (!isSupportedNode) {
-  process.stderr.write(`Node ${process.versions.node} is too old: Gatewright needs 22.19 or newer\n`);
+  process.stderr.write(`Node ${process.versions.node} is too old: Gatewright needs 26.15 or newer\n`);
   process.exit(2);
 }
 

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { ConfigurationError, type PluginFactory, type ServerOptions } from "@gatewright/core";
 import { getConfigError, pluginModule, useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { before, describe, it } from "mocha";
 import { createAuthority } from "../../../core/test/test-authority.ts";
 import { loadConfigFile } from "./load-config-file.ts";
@@ -171,7 +171,7 @@ webhooks:
       fc.oneof(fc.constantFrom(...pieces), fc.string({ unit: "binary", maxLength: 3 })),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 4 }), async (edits) => {
+      fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), async (edits) => {
         let edited = text;
         for (const [at, cut, put] of edits) edited = edited.slice(0, at) + put + edited.slice(at + cut);
         await load(edited).catch((error: unknown) => {

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { formatYaml } from "./format-yaml.ts";
@@ -7,10 +7,10 @@ import { formatYaml } from "./format-yaml.ts";
 const words = "yes no on y ~ null 0755 0o755 1_000 1:30 0x1f 1e3 .5 +1 NaN 2024-01-01 = # % @ |".split(" ");
 
 describe("formatYaml(data)", () => {
-  it("returns text with the same meaning in YAML 1.1 and 1.2", () => {
+  it("returns text with the same meaning in YAML 1.1 and 1.2", async () => {
     const text = fc.oneof(fc.constantFrom(...words, "- a", "a: b", " a", ""), fc.string({ unit: "grapheme" }));
     const data = fc.array(fc.dictionary(text, fc.oneof(text, fc.boolean(), fc.integer())));
-    fc.assert(
+    await fc.assert(
       fc.property(data, (given) => {
         const written = formatYaml(given);
         for (const version of ["1.1", "1.2"] as const) {

@@ -40,9 +40,7 @@ export interface Client {
 
 /** The kind of the object that declares an interceptor. @internal */
 export type InterceptorKind =
-  | "MutatingWebhookConfiguration"
-  | "ValidatingWebhookConfiguration"
-  | "ValidatingAdmissionPolicy";
+  "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" | "ValidatingAdmissionPolicy";
 
 /** A webhook from a webhook configuration, or a ValidatingAdmissionPolicy, with its parsed fields. @internal */
 export interface Interceptor {

@@ -7,7 +7,7 @@ import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatew
 import { createRequest } from "@gatewright/core/k8s";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { after, before, describe, it } from "mocha";
 import { altNames, build } from "../../../core/test/build-certificate.ts";
 import {
@@ -309,7 +309,8 @@ describe("dispatchRequest(request, options), compared with a real API server", (
   it(`calls the same webhooks and returns the same object for ${ROUNDS * 3 * REQUESTS_PER_USER} generated pairs`, async () => {
     const counts: Record<string, number> = {};
     const differences: Awaited<ReturnType<typeof compare>>[] = [];
-    for (const [index, round] of fc.sample(generatedRound, { seed: SEED, numRuns: ROUNDS, unbiased: true }).entries()) {
+    const rounds = await fc.sample<Round>(generatedRound, { seed: SEED, numRuns: ROUNDS, plugins: [fc.unbiased()] });
+    for (const [index, round] of rounds.entries()) {
       const interceptors = await register(index, round);
       const sendAll = async (user: keyof typeof USERS, position: number) => {
         for (const generated of round.requests.slice(position * REQUESTS_PER_USER).slice(0, REQUESTS_PER_USER)) {

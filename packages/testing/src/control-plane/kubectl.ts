@@ -45,7 +45,7 @@ export function createKubectl(file: string, env: NodeJS.ProcessEnv, guard: Orpha
         if (pid) guard.forget(pid);
         running.delete(closed);
       });
-      // On Node.js 22.19, `kill()` signals an arbitrary process if the child has no pid.
+      // `kill()` can signal an arbitrary process if the child has no pid.
       if (pid) running.set(closed, () => child.kill("SIGKILL"));
       // Ignore write errors, because kubectl can exit before it has read all of its input.
       child.stdin.on("error", () => {});

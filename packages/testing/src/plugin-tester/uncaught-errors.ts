@@ -26,7 +26,7 @@ function interceptUncaughtErrors(): void {
     const origin = isError ? currentCode.getStore() : undefined;
     const { onError, uid } = origin ?? {};
     if (onError === undefined || !collectors.has(onError)) {
-      return Reflect.apply(emit, this, [event, ...args]) as boolean;
+      return Reflect.apply<unknown, unknown[], boolean>(emit, this, [event, ...args]);
     }
     onError(args[0], uid);
     return true;

@@ -11,7 +11,7 @@ const SOURCES = join(REPOSITORY, "test/bench/peers");
 /** Builds the peers in the user's cache, unless an earlier run has built the same sources. */
 export function installPeers(log: (line: string) => void): void {
   if (!existsSync(getMarker("controller-runtime")) && spawnSync("go", ["version"]).error) {
-    throw new Error("Cannot build the controller-runtime webhook: go is not on the PATH. Install Go 1.26 or later.");
+    throw new Error("Cannot build the controller-runtime webhook: go is not on the PATH. Install Go 1.27 or later.");
   }
   install("controller-runtime", "go", ["build", "-buildvcs=false", "-o", "webhook", "."], log);
   install("pepr", "npm", ["ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"], log);

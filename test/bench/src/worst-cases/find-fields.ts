@@ -70,7 +70,7 @@ function observe({ name, definition, config }: Plugin, onRead: OnRead): Plugin {
       ...hook,
       handle(request: AdmissionRequest, context: never) {
         const watched = watch(clone(request), [], (path) => onRead(name, path, request));
-        return hook.handle(watched as never, context);
+        return hook.handle(watched, context);
       },
     }));
   const hooks = (["mutate", "validate"] as const).filter((phase) => definition[phase]).map((key) => [key, wrap(key)]);

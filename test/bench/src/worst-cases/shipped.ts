@@ -50,7 +50,7 @@ export async function createPlugins(receiver: string): Promise<Plugin[]> {
     sources.map(async ({ source, config }) => (await importDefault<(config?: object) => Plugin>(source))(config)),
   );
   const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
-  const signedBy = [{ publicKey: publicKey.export({ type: "spki", format: "pem" }).toString() }];
+  const signedBy = [{ publicKey: publicKey.export({ type: "spki", format: "pem" }) }];
   return [
     ...plugins,
     runAsNonRoot({ runAsUser: 1234 }),

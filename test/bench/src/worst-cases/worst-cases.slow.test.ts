@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Case } from "./cases.ts";
 import { toRow } from "./report.ts";
 import type { Part } from "./runner.ts";
@@ -19,7 +19,7 @@ describe("a server with all shipped plugins and the default memory limit", () =>
 
   after(() => session?.close());
 
-  function pick(count: number, isCandidate: (worstCase: Case) => boolean = () => true): Case[] {
+  function pick(count: number, isCandidate: (worstCase: Case) => boolean = () => true): Promise<Case[]> {
     const candidates = [...session.cases.values()].filter(isCandidate);
     return fc.sample(fc.constantFrom(...candidates), { seed: SEED, numRuns: count });
   }
@@ -40,20 +40,21 @@ describe("a server with all shipped plugins and the default memory limit", () =>
   });
 
   it("survives a sample of small cases", async () => {
-    for (const worstCase of pick(100)) await assertSurvives([{ case: worstCase }], 0.01);
+    for (const worstCase of await pick(100)) await assertSurvives([{ case: worstCase }], 0.01);
   });
 
   for (const placement of ["object", "oldObject", "equal", "both", "two-objects"]) {
     it(`survives a case at the limits, with the placement "${placement}"`, async () => {
-      const parts = pick(1, (candidate) => candidate.placement === placement).map((picked) => ({ case: picked }));
+      const cases = await pick(1, (candidate) => candidate.placement === placement);
+      const parts = cases.map((picked) => ({ case: picked }));
       const outcomes = await assertSurvives(parts, 1);
       assert.ok(!outcomes.includes("413") && !outcomes.includes("too complex"), "the limits in pad.ts are outdated");
     });
   }
 
   it("survives a conversion beside a review that a slow plugin holds", async () => {
-    const reviews = pick(1, ({ name }) => name === "pods:UPDATE:metadata.managedFields:both:empty-items");
-    const conversions = pick(1, ({ name }) => name === "convert:v1-v1beta1:spec:two-objects:wide-map");
+    const reviews = await pick(1, ({ name }) => name === "pods:UPDATE:metadata.managedFields:both:empty-items");
+    const conversions = await pick(1, ({ name }) => name === "convert:v1-v1beta1:spec:two-objects:wide-map");
     const held = reviews.map((review) => ({ case: review, isHeld: true }));
     await assertSurvives([...held, ...conversions.map((conversion) => ({ case: conversion }))], 1);
   });

@@ -16,7 +16,7 @@ const TIERS = `export enum Tier {
 }
 `;
 
-const TOOLS = { "@types/node": "^22.0.0", "tsc-alias": "^1.8.0", typescript: "~5.9.0" };
+const TOOLS = { "@types/node": "^26.0.0", "tsc-alias": "^1.8.0", typescript: "~5.9.0" };
 
 const COMPILER_OPTIONS = {
   target: "es2022",

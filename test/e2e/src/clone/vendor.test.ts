@@ -154,7 +154,7 @@ describe("npm run vendor", () => {
     await machine.sh("cd node20 && npm install && ln -s $PWD/node_modules/.bin/node ../bin", machine.home);
     writeFiles(machine.repository, { "package.json": { scripts: { start: "node --version" } }, "yarn.lock": "" });
     const { output } = await machine.vendor(". @gatewright/kubernetes-types").ended;
-    expect(output).to.match(/^Gatewright needs Node.js 22.19 or later, and you have v20\.\S+ Switch to a newer/);
+    expect(output).to.match(/^Gatewright needs Node.js 26.15 or later, and you have v20\.\S+ Switch to a newer/);
 
     fs.rmSync(join(machine.repository, "yarn.lock"));
     expect(await machine.expectVendor(". @gatewright/kubernetes-types")).to.include('the dev dependency "node"');

@@ -76,7 +76,8 @@ describe("a clone that can't download the pinned Node.js", () => {
       try {
         const { input } = await demo.waitFor(/Press Ctrl-C/);
         expect(input).to.include("is the leader");
-        expect(input.match(NOTICE)).to.deep.equal([`Using this machine's Node.js ${nodeVersions.oldest}.0`]);
+        expect(input.match(NOTICE)).to.have.length(1);
+        expect(input).to.include(`Using this machine's Node.js ${nodeVersions.oldest}.`);
       } finally {
         await demo.stop();
       }

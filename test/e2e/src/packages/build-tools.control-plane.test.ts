@@ -33,7 +33,7 @@ const NEST_PACKAGES = [
   "@nestjs/common@11",
   "@nestjs/core@11",
   "@nestjs/platform-express@11",
-  "@types/node@24",
+  "@types/node@26",
   "typescript@5.8",
 ];
 

@@ -90,7 +90,7 @@ export class Deployment {
     const failed = new Set<string>();
     const stored = new Set<string>();
     const send = async () => {
-      for (this.#writeCount = 0; this.#writeCount !== undefined; ) {
+      for (this.#writeCount = 0; this.#writeCount !== undefined;) {
         const [valid, forbidden] = await Promise.all([writes.valid(), writes.forbidden()]);
         if (valid.status !== 201) failed.add(valid.body.message);
         if (forbidden.status === 201) stored.add(forbidden.body.kind);

@@ -10,7 +10,7 @@ import { connectCluster } from "@gatewright/kubernetes";
 import { compute, speedUpCpuClock } from "./cpu.ts";
 
 const [folder = "", kubeconfig] = process.argv.slice(2);
-// Enable async hooks, as node:test, some tracing agents, and `AsyncLocalStorage` before Node 24 do.
+// Enable async hooks, as node:test and some tracing agents do.
 if (process.env["ASYNC_HOOKS"]) createHook({ init() {} }).enable();
 if (process.env["FAST_CLOCK"]) speedUpCpuClock();
 if (process.env["FAKE_VERSION"]) {

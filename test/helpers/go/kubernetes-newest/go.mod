@@ -1,6 +1,6 @@
 module gatewright.dev/tools/kubernetes-newest
 
-go 1.26.0
+go 1.27.0
 
 replace (
 	k8s.io/api v0.0.0 => k8s.io/api v0.37.3

@@ -118,7 +118,7 @@ async function issueCertificate(
     },
     ca,
   );
-  await writeAtomically(files.keyFile, key.export({ type: "pkcs8", format: "pem" }) as string);
+  await writeAtomically(files.keyFile, key.export({ type: "pkcs8", format: "pem" }));
   await writeAtomically(files.certFile, pem);
 }
 

@@ -32,7 +32,7 @@ export async function createClientFiles(host: string, folder: string, notAfter: 
   );
   const user = {
     "client-certificate-data": toBase64(cert),
-    "client-key-data": toBase64(key.export({ type: "pkcs8", format: "pem" }) as string),
+    "client-key-data": toBase64(key.export({ type: "pkcs8", format: "pem" })),
   };
   const plugins = ["MutatingAdmissionWebhook", "ValidatingAdmissionWebhook"].map((name) => ({
     name,

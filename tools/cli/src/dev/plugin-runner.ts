@@ -234,7 +234,7 @@ export class PluginRunner {
       // The worker connects to the cluster, so an exec credential plugin may need the terminal.
       stdio: ["inherit", "inherit", "inherit", "ipc"],
     });
-    // Never return a child without a pid: on Node.js 22.19, its `kill()` signals an arbitrary process.
+    // Never return a child without a pid, because its `kill()` can signal an arbitrary process.
     if (child.pid === undefined) {
       child.once("error", () => {});
       throw new Error(`failed to run ${process.execPath}`);

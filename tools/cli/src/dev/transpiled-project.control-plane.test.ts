@@ -157,7 +157,9 @@ for (const type of ["module", "commonjs"]) {
           scripts.findLast((parsed) => parsed.url === sourceUrl) ?? expect.fail("the plugin has no script");
         const sourceMap = await readSourceMap(script);
         // An editor binds a breakpoint only if the map names the file that is open.
-        expect(sourceMap.payload.sources.map((source) => new URL(source, sourceUrl).href)).to.deep.equal([sourceUrl]);
+        expect(sourceMap.payload.sources.map((source) => new URL(String(source), sourceUrl).href)).to.deep.equal([
+          sourceUrl,
+        ]);
         // Chrome DevTools shows this copy instead of reading the file.
         expect(sourceMap.payload.sourcesContent).to.deep.equal([PLUGIN]);
         const toSourceLine = ({ lineNumber, columnNumber = 0 }: Position) =>

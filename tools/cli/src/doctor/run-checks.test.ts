@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { bypasses } from "../../test/doctor/bypasses.ts";
 import {
@@ -149,7 +149,7 @@ describe("inspectWebhooks(snapshot)", () => {
     expect(getFix(rule(["secrets", "gadgets"], ["DELETE"]))).not.to.include("gadgets");
   });
 
-  it("does not throw on invalid objects", () => {
+  it("does not throw on invalid objects", async () => {
     const anyJson = fc.jsonValue({ maxDepth: 3 });
     const kinds = ["Validating", "Mutating"].map((kind) => `${kind}WebhookConfiguration`);
     const kind = fc.constantFrom(
@@ -180,7 +180,7 @@ describe("inspectWebhooks(snapshot)", () => {
         expect(outage).not.to.be.empty;
       },
     );
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 });
 

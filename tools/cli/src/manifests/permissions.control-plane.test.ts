@@ -2,7 +2,7 @@ import { waitForAuthorizer } from "@gatewright/test-helpers";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import type { ControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
@@ -132,7 +132,7 @@ describe("the generated RBAC configuration, with a real API server", () => {
   }
 
   it("allows exactly the declared verbs, resources, namespaces and names", async () => {
-    const property = fc.asyncProperty(declarations, async (plugins) => {
+    const property = fc.property(declarations, async (plugins) => {
       const user = await install(plugins);
       const mismatches = await Promise.all(
         REQUESTS.map(async (request) => {

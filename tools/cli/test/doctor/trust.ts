@@ -15,7 +15,7 @@ const forClients = await issueCertificates({ usage: "clientAuth" });
 const expiredLeaf = await issueCertificates({ leafDays: -1 });
 const expiringLeaf = await issueCertificates({ leafDays: 5 });
 const fromOtherCa = await issueCertificates();
-const privateKeyPem = fromOtherCa.leafKey.export({ type: "pkcs8", format: "pem" }).toString();
+const privateKeyPem = fromOtherCa.leafKey.export({ type: "pkcs8", format: "pem" });
 
 /** Test cases with errors in a `caBundle`, or in the certificate that the server sends. */
 export const trust: readonly DoctorCase[] = [

@@ -1,4 +1,4 @@
-FROM node:24-trixie-slim AS build
+FROM node:26-trixie-slim AS build
 WORKDIR /build
 COPY . .
 # Keep only importable files and three whole directories, so that stray keys and kubeconfigs stay out of the image.
@@ -10,7 +10,7 @@ RUN find . -type f -name '*.json' ! -path './plugins/*' ! -path './src/*' ! -pat
   ! -exec sh -c 'grep -rqF --include="*[jt]s" -- "${1##*/}" .' sh {} \; -delete
 RUN npm ci --omit=dev
 
-FROM gcr.io/distroless/nodejs24-debian13:nonroot
+FROM gcr.io/distroless/nodejs26-debian13:nonroot
 WORKDIR /app
 COPY --from=build --chown=0:0 /build ./
 ENV NODE_ENV=production
