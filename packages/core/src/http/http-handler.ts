@@ -45,7 +45,6 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const runner = new RouteRunner(options);
   const reviewRouter = new Router({ sensitive: true, strict: true });
   for (const [path, route] of routes) reviewRouter.all(path, (ctx) => runner.run(ctx, route));
-  const koaMiddleware = reviewRouter.routes() as Middleware;
   const probeRouter = createProbeRouter(options);
   const logUnknownPath = createThrottledErrorLog(log, "warn");
   const app = new Koa();
@@ -65,17 +64,17 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   });
   for (const handler of middleware) app.use(handler);
   const recordIds = new WeakMap<IncomingMessage, string>();
-  if (getRecordedRoute !== undefined) {
-    app.use((ctx, next) => {
-      const id = recordIds.get(ctx.req);
-      // No record has a conversion, and its path needs no client certificate.
-      if (id === undefined || routes.get(ctx.path)?.kind === "conversion") return next();
-      return runner.run(ctx, getRecordedRoute(ctx.path, id));
-    });
-  }
-  app.use(koaMiddleware);
+  const findRoute = (ctx: Context): Route | undefined => {
+    const { path, req } = ctx;
+    const route = routes.get(path);
+    // Like @koa/router, give logging and metrics middleware the route's name.
+    if (route !== undefined) ctx["routerPath"] = ctx["_matchedRoute"] = path;
+    // No record has a conversion, and its path needs no client certificate.
+    const id = route?.kind === "conversion" ? undefined : recordIds.get(req);
+    return (id === undefined ? undefined : getRecordedRoute?.(path, id)) ?? route ?? findFallback?.(path);
+  };
   app.use((ctx, next) => {
-    const route = findFallback?.(ctx.path);
+    const route = findRoute(ctx);
     return route === undefined ? next() : runner.run(ctx, route);
   });
   app.use(async (ctx, next) => {
@@ -96,7 +95,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   app.use(probeRouter.routes()).use(probeRouter.allowedMethods());
   const handleWithKoa = app.callback();
   return {
-    koaMiddleware,
+    koaMiddleware: reviewRouter.routes() as Middleware,
     nodeHandler(request, response, next) {
       const path = getPath(request);
       if (!routes.has(path)) {
