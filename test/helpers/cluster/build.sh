@@ -57,7 +57,7 @@ ENTRYPOINT ["/coredns"]
 D
 
 if ! has_image debian:trixie-slim; then
-  [ -d build/trixie/usr ] || debootstrap --variant=minbase --include=ca-certificates trixie build/trixie
+  [ -d build/trixie/usr ] || debootstrap --variant=minbase --include=ca-certificates,libatomic1 trixie build/trixie
   tar -C build/trixie -c . | docker import - debian:trixie-slim
 fi
 node_version=$(node -p "require('$here/../../../package.json').optionalDependencies.node")
@@ -83,7 +83,7 @@ FROM debian:trixie-slim AS debian
 FROM scratch
 COPY --from=debian /lib64/ld-linux-x86-64.so.2 /lib64/
 COPY --from=debian /lib/x86_64-linux-gnu/libc.so.6 /lib/x86_64-linux-gnu/libm.so.6 /lib/x86_64-linux-gnu/libdl.so.2 \
-  /lib/x86_64-linux-gnu/libpthread.so.0 /lib/x86_64-linux-gnu/libstdc++.so.6 /lib/x86_64-linux-gnu/libgcc_s.so.1 /lib/x86_64-linux-gnu/
+  /lib/x86_64-linux-gnu/libatomic.so.1 /lib/x86_64-linux-gnu/libpthread.so.0 /lib/x86_64-linux-gnu/libstdc++.so.6 /lib/x86_64-linux-gnu/libgcc_s.so.1 /lib/x86_64-linux-gnu/
 COPY node /nodejs/bin/node
 USER 65532
 ENTRYPOINT ["/nodejs/bin/node"]
