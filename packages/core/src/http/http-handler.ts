@@ -44,7 +44,17 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const { routes, findFallback, getRecordedRoute, isDraining, sanityCheck, log, middleware = [] } = options;
   const runner = new RouteRunner(options);
   const reviewRouter = new Router({ sensitive: true, strict: true });
-  for (const [path, route] of routes) reviewRouter.all(path, (ctx) => runner.run(ctx, route));
+  const recordIds = new WeakMap<IncomingMessage, string>();
+  const findRecordedRoute = ({ req, path }: Context): Route | undefined => {
+    const id = recordIds.get(req);
+    return id === undefined ? undefined : getRecordedRoute?.(path, id);
+  };
+  for (const [path, route] of routes) {
+    // No record has a conversion, and its path needs no client certificate.
+    const isConversion = route.kind === "conversion";
+    reviewRouter.all(path, (ctx) => runner.run(ctx, isConversion ? route : (findRecordedRoute(ctx) ?? route)));
+  }
+  const koaMiddleware = reviewRouter.routes() as Middleware;
   const probeRouter = createProbeRouter(options);
   const logUnknownPath = createThrottledErrorLog(log, "warn");
   const app = new Koa();
@@ -63,18 +73,9 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
     }
   });
   for (const handler of middleware) app.use(handler);
-  const recordIds = new WeakMap<IncomingMessage, string>();
-  const findRoute = (ctx: Context): Route | undefined => {
-    const { path, req } = ctx;
-    const route = routes.get(path);
-    // Like @koa/router, give logging and metrics middleware the route's name.
-    if (route !== undefined) ctx["routerPath"] = ctx["_matchedRoute"] = path;
-    // No record has a conversion, and its path needs no client certificate.
-    const id = route?.kind === "conversion" ? undefined : recordIds.get(req);
-    return (id === undefined ? undefined : getRecordedRoute?.(path, id)) ?? route ?? findFallback?.(path);
-  };
+  app.use(koaMiddleware);
   app.use((ctx, next) => {
-    const route = findRoute(ctx);
+    const route = findRecordedRoute(ctx) ?? findFallback?.(ctx.path);
     return route === undefined ? next() : runner.run(ctx, route);
   });
   app.use(async (ctx, next) => {
@@ -95,7 +96,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   app.use(probeRouter.routes()).use(probeRouter.allowedMethods());
   const handleWithKoa = app.callback();
   return {
-    koaMiddleware: reviewRouter.routes() as Middleware,
+    koaMiddleware,
     nodeHandler(request, response, next) {
       const path = getPath(request);
       if (!routes.has(path)) {

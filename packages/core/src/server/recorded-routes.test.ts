@@ -70,6 +70,18 @@ describe("a call at a path with the ID of a record", () => {
     expect((await call(`/old/${OLD}`, { ...post, body: post.body.padEnd(100_000) })).status).to.equal(413);
   });
 
+  it("gives middleware the router's state, as for a call without a record", async () => {
+    const seen: unknown[] = [];
+    const middleware = [
+      (ctx: { routerPath: string; params: object }, next: () => Promise<void>) =>
+        next().then(() => seen.push([ctx.routerPath, { ...ctx.params }])),
+    ];
+    const webhooks = { [A]: { plugins: [allow] } };
+    const { review } = await startWith(await getRecord(webhooks), webhooks, { middleware });
+    await review(`/validate/${A}/${OLD}`, createReview());
+    expect(seen).to.deep.equal([[`/validate/${A}`, {}]]);
+  });
+
   it("applies a moved plugin's exceptions, and reviews Pod templates with it", async () => {
     const exceptions = [{ namespace: "legacy", reason: "a test", until: "2999-01-01" }];
     const moving = { plugin: deny, podTemplates: "deny", exceptions } as const;
