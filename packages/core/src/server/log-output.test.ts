@@ -52,7 +52,7 @@ describe("LogOutput", () => {
     describe(isPiped ? "with a pipe" : "with a socket", () => {
       it("keeps a bounded backlog while nobody reads, and then counts the dropped lines", async () => {
         const child = run(
-          `(await import("node:child_process")).execFileSync("true", { stdio: "inherit" });
+          `if (${isPiped && process.platform === "linux"}) (await import("node:child_process")).execFileSync("true", { stdio: "inherit" });
            logLines(1_500, 100_000);
            gc();
            gc();

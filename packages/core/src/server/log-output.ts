@@ -66,7 +66,6 @@ export class LogOutput {
   #writeDirectly(line: string): boolean {
     let written = 0;
     try {
-      this.#unblock();
       written = writeSync(this.#fd, line);
     } catch {
       // `#flush` tries again, and handles the error.
@@ -91,7 +90,6 @@ export class LogOutput {
   /** Writes as much as the reader accepts right now, and schedules the rest. */
   #flush(): void {
     try {
-      this.#unblock();
       for (const bytes of this.#backlog) {
         while (this.#offset < bytes.length) {
           this.#offset += writeSync(this.#fd, bytes, this.#offset);
@@ -111,12 +109,6 @@ export class LogOutput {
       this.#droppedLines = 0;
       this.#reportDropped(lines);
     }
-  }
-
-  /** Starting a child process that inherits standard output makes it blocking. Node.js has no public way back. */
-  #unblock(): void {
-    if (this.#fd !== STDOUT_FD || process.platform === "win32") return;
-    (process.stdout as { _handle?: { setBlocking(isBlocking: boolean): void } })._handle?.setBlocking(false);
   }
 
   #retryLater(): void {
@@ -151,7 +143,8 @@ function openStandardOutput(): number {
   // Creating `process.stdout` makes a pipe or a socket non-blocking.
   void process.stdout;
   try {
-    // Any process that shares the descriptor can undo that. On Linux, this opens a descriptor with flags of its own.
+    // A child process that inherits it undoes that, and would fail if we redid it.
+    // On Linux, this opens a descriptor with flags of its own.
     if (fstatSync(STDOUT_FD).isFIFO()) {
       return openSync(`/proc/self/fd/${STDOUT_FD}`, constants.O_WRONLY | constants.O_NONBLOCK);
     }
