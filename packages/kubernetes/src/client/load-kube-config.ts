@@ -1,6 +1,7 @@
 import "../load-undici.ts";
 import type { IncomingHttpHeaders } from "node:http";
 import type { RequestOptions } from "node:https";
+import { isIP } from "node:net";
 import { KubeConfig, type RequestContext } from "@kubernetes/client-node";
 import { type ConnectionPools, createConnectionPools, toTlsOptions } from "./connection-pools.ts";
 import type { CredentialProvider } from "./credentials.ts";
@@ -55,5 +56,20 @@ class LoggedInKubeConfig extends KubeConfig {
     Object.assign(options, toTlsOptions(this.#server, tls), { headers });
     // This adds an agent for the proxy.
     await super.applyToHTTPSOptions(options);
+    if (options.agent) omitAddressFromSni(options.agent as TunnelAgent);
   }
+}
+
+/** The members of hpagent's agent, which client-node uses for HTTP and HTTPS proxies. */
+interface TunnelAgent {
+  proxy?: Pick<URL, "protocol" | "hostname" | "port" | "username" | "password">;
+  proxyRequestOptions?: RequestOptions;
+}
+
+/** The agent always sends its proxy's `hostname` as SNI, where Node.js rejects an IP address. */
+function omitAddressFromSni(agent: TunnelAgent): void {
+  if (agent.proxy?.protocol !== "https:" || isIP(agent.proxy.hostname) === 0) return;
+  const { protocol, hostname, port, username, password } = agent.proxy;
+  agent.proxyRequestOptions = { ...agent.proxyRequestOptions, hostname };
+  agent.proxy = { protocol, hostname: "", port, username, password };
 }

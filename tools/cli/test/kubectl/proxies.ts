@@ -6,7 +6,7 @@ import { type AddressInfo, connect, createServer as createTcpServer, type Server
 import { type Duplex, pipeline } from "node:stream";
 
 /**
- * Delays the first response in a tunnel, as a network does. Node.js 24.24 fails a request with "socket hang up" if an
+ * Delays the first response in a tunnel, as a network does. Node.js fails a request with "socket hang up" if an
  * agent's new socket already has unread data one tick later, which happens on loopback when the machine is busy.
  */
 const LATENCY_MS = 100;

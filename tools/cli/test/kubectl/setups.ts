@@ -325,6 +325,15 @@ const proxies: Row[] = [
   ],
   ["a proxy with a wrong login", "refused", (c) => withProxy(c, `http://me:wrong@${c.proxies.addresses.withLogin}`)],
   [
+    "an HTTPS proxy with an IP address",
+    "alice via https",
+    (c) => ({
+      cluster: privateServer(c),
+      files: { root: pki.root },
+      env: { HTTPS_PROXY: `https://${c.proxies.addresses.https}`, NODE_EXTRA_CA_CERTS: "root" },
+    }),
+  ],
+  [
     "an HTTPS proxy",
     "alice via https",
     (c) => ({
