@@ -161,6 +161,13 @@ describe("npm run vendor", () => {
     expect(await machine.sh("npm start")).to.include(process.version);
   });
 
+  it("raises the project's own Node.js if that is too old", async () => {
+    const manifest = { scripts: { start: "node --version" }, devDependencies: { node: "24.24.0" } };
+    writeFiles(machine.repository, { "package.json": manifest });
+    await machine.expectVendor(". @gatewright/kubernetes-types");
+    expect(await machine.sh("npm start")).to.include(process.version);
+  });
+
   for (const [reason, files, message] of [
     ["uses Bun", { "bun.lock": "" }, "uses bun, which is not supported"],
     ["has two lockfiles", { "yarn.lock": "", "package-lock.json": "{}" }, "package-lock.json, yarn.lock"],
