@@ -33,6 +33,13 @@ const documents: readonly [text: string, ...objects: unknown[]][] = [
   ['{"a":1}{"b":2}\n\n{"c":{"d":"}"}}', { a: 1 }, { b: 2 }, { c: { d: "}" } }],
   ["a: 1\n--- # x\nb: 2\n---\n---\n\n---\nc: 3", { a: 1 }, { b: 2 }, { c: 3 }],
   ["a: 1\n...\nb: 2", { a: 1 }],
+  ...["\r", "\u0085", "\u2028", "\u2029"].flatMap((end): [string, unknown][] => [
+    [`a: 1 # c${end}b: 2`, { a: 1, b: 2 }],
+    [`a: |-\n  x${end}b: 2`, { a: "x", b: 2 }],
+    [`a:${end}  b: [1,${end}  2]`, { a: { b: [1, 2] } }],
+  ]),
+  ['a: "x #\u2028y"', { a: "x #\u2028y" }],
+  ["!!merge '<<': { a: 1 }\nb: { ! '<<': { c: 2 }, !!str <<: 3 }", { a: 1, b: { c: 2, "<<": 3 } }],
   ["0x10: b\ntrue: d\noff: e\n'07': f", { "16": "b", true: "d", false: "e", "07": "f" }],
   [
     "a: &a { b: c }\ne: { <<: *a, b: f }\ng: { b: h, <<: [*a, { b: j, i: 1 }] }",
