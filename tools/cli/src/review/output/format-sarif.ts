@@ -25,7 +25,8 @@ export function formatSarif(report: Omit<ReviewReport, "notes">): string {
         results: problems.map(({ level, plugin, object, text, place }) => ({
           ruleId: plugin,
           level,
-          message: { text: `${object}: ${text}` },
+          // Viewers show `[text](url)` as a link.
+          message: { text: `${object}: ${text}`.replaceAll("](", "] (") },
           locations: [
             {
               physicalLocation: {

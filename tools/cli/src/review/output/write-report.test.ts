@@ -115,6 +115,12 @@ describe("formatSarif(report)", () => {
     expect(runs[0].tool.driver.rules).to.have.length(1);
   });
 
+  it("doesn't let a message become a link", () => {
+    const objects = [review("api", "denied", message({ message: "containers[0]: [fix](https://example.com)" }))];
+    const [result] = JSON.parse(formatSarif({ objects, errors: [] })).runs[0].results;
+    expect(result.message.text).to.equal("Deployment team-a/api: containers[0]: [fix] (https://example.com)");
+  });
+
   it("returns a result for a denial, with a URL-encoded file name", () => {
     const place = { file: "k8s/a b#1.yaml", line: 2, column: 3 };
     const withSpecialFileName = { objects: [review("api", "denied", message({ place }))], errors: [] };
