@@ -15,7 +15,7 @@ export interface TestTerminal extends Terminal {
 
 /** Creates a terminal without colours, with empty standard input, in the working directory of the tests. */
 export function createTestTerminal(
-  overrides: Partial<Omit<Terminal, "stdin">> & { stdin?: string } = {},
+  overrides: Partial<Omit<Terminal, "stdin">> & { stdin?: string | Buffer } = {},
 ): TestTerminal {
   let out = "";
   let err = "";

@@ -8,6 +8,9 @@ import { describeFileError } from "./read-regular-file.ts";
 
 /** Matches the names of files with expected results of Kuttl and Chainsaw tests, such as `00-assert.yaml`. */
 const TEST_EXPECTATION = /(?:^|-)assert[-.]|^\d+-errors?[-.]/;
+/** Matches those of these names that an ordinary manifest can have too, such as `20-error-pages.yaml`. */
+const AMBIGUOUS_NAME = /^\d+-errors?-/;
+const TEST_FOLDER = /(?:^|[\W_])(?:tests|e2e|kuttl|chainsaw)(?:[\W_]|$)/i;
 
 /** A file or folder that was skipped. */
 interface Note {
@@ -24,6 +27,8 @@ interface Listing {
   /** The folders of kustomizations that another one uses. */
   readonly bases: readonly string[];
   readonly notes: readonly Note[];
+  /** Whether the path is a pipe, as in `<(helm template .)`. */
+  readonly isPipe: boolean;
 }
 
 /** A path doesn't exist, or is a folder without manifests. */
@@ -32,7 +37,6 @@ export class NoManifestsError extends CommandError {}
 const isInsideAny = (parents: Iterable<string>, file: string) =>
   [...parents].some((folder) => file.startsWith(`${folder}${sep}`));
 const isKustomization = (file: string) => KUSTOMIZATION.test(basename(file));
-const isTestExpectation = (file: string) => TEST_EXPECTATION.test(basename(file));
 
 /**
  * Lists the manifests in a folder. If `path` is a file, lists only this file.
@@ -51,8 +55,9 @@ export async function listManifests(
   const stats = await stat(root).catch((error) =>
     fail(`cannot be read: ${describeFileError(error)}`, error.code === "ENOENT" ? NoManifestsError : CommandError),
   );
-  if (!stats.isDirectory()) return { files: [root], kustomizations: [], bases: [], notes: [] };
-  const allFiles = (await listFiles(root))
+  if (!stats.isDirectory()) return { files: [root], kustomizations: [], bases: [], notes: [], isPipe: stats.isFIFO() };
+  const found = await listFiles(root);
+  const allFiles = found
     .filter((file) => isManifest(basename(file)))
     .filter((file) => !isExcluded(relative(cwd, file).replaceAll(sep, "/")))
     .sort();
@@ -79,7 +84,9 @@ export async function listManifests(
   const files = candidates.filter((file) => !isKustomization(file));
   const outermostCharts = chartFolders.filter((folder) => !isInsideAny(chartFolders, folder));
   const unused = files.filter((file) => isInsideAny(kustomizationFolders, file) && !referencedPaths.has(file));
+  const isTestExpectation = createTestCheck(cwd, found);
   return {
+    isPipe: false,
     files: files.filter((file) => !isInsideAny(kustomizationFolders, file) && !isTestExpectation(file)),
     kustomizations: kustomizations
       // Skip bases and components, which are built as part of the kustomizations that use them.
@@ -93,6 +100,15 @@ export async function listManifests(
       ...summarize(files.filter(isTestExpectation), "is the expected result of a test"),
     ],
   };
+}
+
+/** Returns a function that recognizes the expected results of tests. An ambiguous name counts only among tests. */
+function createTestCheck(cwd: string, files: readonly string[]): (file: string) => boolean {
+  const isCertain = (file: string) => TEST_EXPECTATION.test(basename(file)) && !AMBIGUOUS_NAME.test(basename(file));
+  const markers = files.filter((file) => isCertain(file) || basename(file).startsWith("chainsaw-test."));
+  const testFolders = new Set(markers.map((file) => dirname(file)));
+  const isTestFolder = (folder: string) => testFolders.has(folder) || TEST_FOLDER.test(relative(cwd, folder));
+  return (file) => isCertain(file) || (AMBIGUOUS_NAME.test(basename(file)) && isTestFolder(dirname(file)));
 }
 
 /**

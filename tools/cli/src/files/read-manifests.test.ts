@@ -21,7 +21,7 @@ describe("readManifests(terminal, paths, options)", () => {
     }
   };
   /** Returns the kinds of the objects with their files, the notes, and the errors with their positions. */
-  const read = async (paths: readonly string[], exclude: readonly string[] = [], stdin = "") => {
+  const read = async (paths: readonly string[], exclude: readonly string[] = [], stdin: string | Buffer = "") => {
     const terminal = createTestTerminal({ cwd, stdin, env: { PATH: cwd } });
     const found = await readManifests(terminal, paths, { exclude });
     return {
@@ -48,6 +48,36 @@ describe("readManifests(terminal, paths, options)", () => {
       "wide.yaml W",
       "- D",
     ]);
+  });
+
+  it("decodes standard input like a file", async () => {
+    const littleEndian = Buffer.from("\uFEFFkind: É", "utf16le");
+    for (const bytes of [littleEndian, Buffer.from(littleEndian).swap16(), Buffer.from("\uFEFFkind: É")]) {
+      await write({ "a.yaml": bytes });
+      expect((await read(["a.yaml", "-"], [], bytes)).objects).to.deep.equal(["a.yaml É", "- É"]);
+    }
+  });
+
+  it("skips a file that is named like an assertion only among tests", async () => {
+    const manifests = ["k8s/20-error-pages.yaml", "k8s/kuttl-test.yaml", "k8s/test/20-error-pages.yaml"];
+    const assertions = [
+      "a/00-assert.yaml",
+      "a/01-errors-pod.yaml",
+      "b/00-errors.yaml",
+      "c/01-error-pod.yaml",
+      "e2e/d/00-errors-pod.yaml",
+    ];
+    const all = [...manifests, ...[...assertions, "c/chainsaw-test.yaml"].map((file) => `k8s/${file}`)];
+    await write(Object.fromEntries(all.map((file) => [file, "kind: A"])));
+    const { objects } = await read(["k8s"], ["chainsaw-test.yaml"]);
+    expect(objects).to.have.members(manifests.map((file) => `${file} A`));
+  });
+
+  it("reports output without any object, unless it's empty", async () => {
+    expect((await read(["-"], [], "Error: chart not found")).errors).to.have.length(1);
+    for (const text of ["[]", "{}\n---\nnull", "Pulled: example.com/a:1\nDigest: sha256:0\n---\n# Source: a.yaml"]) {
+      expect((await read(["-"], [], text)).errors, text).to.deep.equal([]);
+    }
   });
 
   it("reports a manifest that is not YAML, and reads the other files", async () => {

@@ -44,7 +44,7 @@ export async function readChanges(
   // Share the parse cache, because most files are the same in both versions.
   const options = { exclude, parseCache: new Map() };
   const current = await readEach(terminal, paths, options);
-  const oldVersion = await readOldVersion(terminal, paths, source, options);
+  const oldVersion = await readOldVersion(terminal, paths, source, { ...options, allowsEmptyPipe: true });
   for (const [index, result] of current.entries()) {
     // A missing path counts as deleted only if the old version has that path. Otherwise, it may be a typo.
     const isKnownPath = Array.isArray(oldVersion)

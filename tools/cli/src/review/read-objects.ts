@@ -1,8 +1,12 @@
+import { resolve } from "node:path";
 import type { SourceObject } from "@gatewright/simulator";
 import { asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import { type Manifests, type ReadOptions, readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+
+const BARE_REQUEST_MESSAGE =
+  "this is only an admission request: put it under request, beside apiVersion: admission.k8s.io/v1 and kind: AdmissionReview";
 
 /**
  * Reads the Kubernetes objects to review. Skips other documents with a note, such as the values of a chart.
@@ -18,15 +22,22 @@ export async function readObjects(
   const { objects = [], others = [] } = Object.groupBy(manifests.objects, ({ object }) =>
     isKubernetesObject(object) ? "objects" : "others",
   );
-  const notes = others.map(({ file, locate }: SourceObject) => {
+  const namedFiles = new Set(paths.map((path) => resolve(terminal.cwd, path)));
+  const errors = [...manifests.errors];
+  const notes: string[] = [];
+  for (const { file = "", locate, object } of others) {
     const { line, column } = locate?.("") ?? { line: 1, column: 1 };
-    return `${file}:${line}:${column} is not a Kubernetes object with a name`;
-  });
+    if (isBareRequest(object) && namedFiles.has(resolve(terminal.cwd, file))) {
+      errors.push({ message: BARE_REQUEST_MESSAGE, place: { file, line, column } });
+    } else {
+      notes.push(`${file}:${line}:${column} is not a Kubernetes object with a name`);
+    }
+  }
   for (const { file, object } of objects) {
     if (getPath(object, "kind") !== "AdmissionReview" || !JSON.stringify(object).includes("(removed)")) continue;
     notes.push(`${file} has values that the inspector replaced with (removed), so its result can differ`);
   }
-  return { ...manifests, objects, notes: [...manifests.notes, ...notes] };
+  return { ...manifests, objects, errors, notes: [...manifests.notes, ...notes] };
 }
 
 /**
@@ -35,7 +46,7 @@ export async function readObjects(
  * @throws CommandError if any file cannot be read, because plugins would get wrong results from incomplete objects
  */
 export async function readClusterObjectFiles(terminal: Terminal, paths: readonly string[]): Promise<SourceObject[]> {
-  const { objects, errors } = await readManifests(terminal, paths);
+  const { objects, errors } = await readManifests(terminal, paths, { allowsEmptyPipe: true });
   const [error] = errors;
   if (error !== undefined) {
     const { file, line, column } = error.place;
@@ -52,6 +63,12 @@ function isKubernetesObject(value: unknown): boolean {
     hasTypeMeta(value) &&
     ["name", "generateName"].some((field) => asString(getPath(value, "metadata", field)) !== undefined)
   );
+}
+
+/** Returns whether a document is the `request` of an AdmissionReview, or has nothing else. */
+function isBareRequest(value: unknown): boolean {
+  const { operation, object, oldObject } = asObject(getPath(value, "request") ?? value);
+  return typeof operation === "string" && hasTypeMeta(object ?? oldObject);
 }
 
 /** Returns whether a document has an `apiVersion` and a `kind`, and isn't one of kustomize's own files. */
