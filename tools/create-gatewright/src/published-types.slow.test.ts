@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -61,8 +61,15 @@ describe("types of a package from --template package", () => {
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "published-types-"));
     mkdirSync(join(root, "node_modules/@gatewright"), { recursive: true });
-    symlinkSync(CORE, join(root, "node_modules/@gatewright/core"));
-    symlinkSync(join(CORE, "../kubernetes-types"), join(root, "node_modules/@gatewright/kubernetes-types"));
+    // Copy our packages, as npm does. The compiler names a linked package only if it's a direct dependency.
+    for (const path of ["core", "kubernetes-types"].flatMap((name) => [`${name}/package.json`, `${name}/dist`])) {
+      cpSync(join(CORE, "..", path), join(root, "node_modules/@gatewright", path), { recursive: true });
+    }
+    const dependencies = join(root, "node_modules/@gatewright/core/node_modules");
+    mkdirSync(dependencies);
+    for (const name of readdirSync(join(CORE, "node_modules")).filter((entry) => entry !== "@gatewright")) {
+      symlinkSync(join(CORE, "node_modules", name), join(dependencies, name));
+    }
     symlinkSync(dirname(getFolder("@types/node")), join(root, "node_modules/@types"));
   });
   afterEach(() => rmSync(root, { recursive: true }));
