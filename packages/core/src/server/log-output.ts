@@ -144,7 +144,7 @@ function openStandardOutput(): number {
   void process.stdout;
   try {
     // A child process that inherits it undoes that, and would fail if we redid it.
-    // On Linux, this opens a descriptor with flags of its own.
+    // On Linux, this opens a descriptor with independent flags.
     if (fstatSync(STDOUT_FD).isFIFO()) {
       return openSync(`/proc/self/fd/${STDOUT_FD}`, constants.O_WRONLY | constants.O_NONBLOCK);
     }
