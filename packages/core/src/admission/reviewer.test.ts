@@ -20,6 +20,25 @@ describe("Reviewer.review(request, options)", () => {
     expect(denials.map((denial) => denial.plugin)).to.deep.equal(["other"]);
   });
 
+  it("freezes all of a request from HTTP, except class instances that aroundReview has added", async () => {
+    const span = new (class Span {
+      self = this;
+    })();
+    const [object, oldObject] = [{ spec: { containers: [{}] } }, { spec: { containers: [{}] } }];
+    const request = { object, oldObject, options: { dryRun: [] }, span };
+    await reviewWith("validate", [denying("a")], request, { isFromHttp: true });
+    const values = [object.spec.containers[0], oldObject.spec.containers[0], request.options.dryRun, span];
+    expect(values.map(Object.isFrozen)).to.deep.equal([true, true, true, false]);
+  });
+
+  it("gives a mutator the class instances of a request that isn't from HTTP", async () => {
+    const creationTimestamp = new Date(0);
+    let received: unknown;
+    const looks = plugin("looks", { mutate: ({ object }) => void (received = object.metadata) });
+    await reviewWith("mutate", [looks], { object: { metadata: { creationTimestamp } } as never });
+    expect(received).to.deep.equal({ creationTimestamp });
+  });
+
   it("allows a request that no plugin selects, without denials or errors", async () => {
     const outcome = await reviewWith("validate", [denying("a")], { operation: "DELETE" });
     expect(outcome).to.deep.include({ kind: "allow", denials: [], errors: [] });

@@ -26,6 +26,15 @@ export function deepFreeze<T>(value: T): T {
   return value;
 }
 
+/** Works like `deepFreeze` for parsed JSON, which has no cycles or instances. Their checks take a third of the time. */
+export function freezeJson(json: object): void {
+  const pending = [json as Container];
+  for (let container = pending.pop(); container !== undefined; container = pending.pop()) {
+    pushMembers(container, pending);
+    Object.freeze(container);
+  }
+}
+
 function pushMembers(container: Container, pending: (Container | null)[]): void {
   if (Array.isArray(container)) {
     for (const item of container) if (isContainer(item)) pending.push(item);
