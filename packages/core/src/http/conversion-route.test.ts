@@ -116,6 +116,30 @@ describe("a server with conversions", () => {
     expect([...body.matchAll(/"replicas":(-?\d+)/g)].map(([, digits]) => digits)).to.deep.equal(integers);
   });
 
+  it("keeps the digits of large integers in the metadata", async () => {
+    const { post } = await start();
+    const metadata = { generation: "9007199254740993", managedFields: [{ fieldsV1: { a: "9007199254740995" } }] };
+    const { body } = await post(toReview("v1alpha1", [{ ...v1, metadata }]).replaceAll(/"(\d{16,})"/g, "$1"));
+    expect(body.match(/\d{16,}/g)).to.deep.equal(["9007199254740993", "9007199254740995"]);
+  });
+
+  it("lets other requests run between the two steps of a slow object", async () => {
+    const events: string[] = [];
+    const { convert } = await start({
+      ...widgets,
+      versions: {
+        ...withConverter((object) => {
+          setImmediate(() => events.push("other work"));
+          for (const end = performance.now() + 20; performance.now() < end;);
+          return object;
+        }).versions,
+        v1alpha1: { toHub: (object) => object, fromHub: (object) => (events.push("fromHub"), object) },
+      },
+    });
+    expect((await convert("v1alpha1", [v1])).result.status).to.equal("Success");
+    expect(events).to.deep.equal(["other work", "fromHub"]);
+  });
+
   it("converts a list of 10,000 objects with more values than an AdmissionReview may have", async () => {
     const { convert } = await start();
     const spec = { size: 1, padding: Array.from({ length: 30 }, () => 0) };
