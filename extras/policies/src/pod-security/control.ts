@@ -18,19 +18,25 @@ export const MAX_VIOLATIONS = 100;
  *
  * @param version - the minor version of the standard: 34 for v1.34
  */
-export type Control = (pod: Pod, version: number) => readonly Violation[];
+export type Control = (pod: CheckedPod, version: number) => readonly Violation[];
 
 type SecurityContext = NonNullable<(Pod["spec"] | ContainerWithPath["container"])["securityContext"]>;
 
-/** Returns the `securityContext` of the Pod, and then those of all containers, with their paths. */
-export function listSecurityContexts(pod: Pod): { path: string; context: SecurityContext }[] {
-  return [
-    { path: "spec.securityContext", context: pod.spec.securityContext ?? {} },
-    ...listContainers(pod).map(({ path, container }) => ({
-      path: `${path}.securityContext`,
-      context: container.securityContext ?? {},
-    })),
-  ];
+/** A Pod with the lists that most controls need. Listing them for each control is too slow for a very large Pod. */
+export interface CheckedPod extends Pod {
+  readonly containers: readonly ContainerWithPath[];
+  /** The `securityContext` of the Pod, and then those of all containers. */
+  readonly securityContexts: readonly { path: string; context: SecurityContext }[];
+}
+
+export function toCheckedPod(pod: Pod): CheckedPod {
+  const containers = listContainers(pod);
+  const securityContexts = [{ path: "spec", container: pod.spec }, ...containers].map(({ path, container }) => ({
+    path: `${path}.securityContext`,
+    context: container.securityContext ?? {},
+  }));
+  const { apiVersion, kind, metadata, spec } = pod;
+  return { apiVersion, kind, metadata, spec, containers, securityContexts };
 }
 
 /** Returns a violation if a field is set. `false`, 0 and "" are the same as no value. */
@@ -53,12 +59,12 @@ export function allowOnly(field: string, value: string | undefined, allowed: rea
  * @param requirement - the allowed values, as text for the message
  */
 export function requireInContext(
-  pod: Pod,
+  pod: CheckedPod,
   key: "runAsNonRoot" | "seccompProfile",
   reportedPath: string,
   requirement: string,
 ): Violation[] {
-  const [podLevel, ...containers] = listSecurityContexts(pod);
+  const [podLevel, ...containers] = pod.securityContexts;
   if (podLevel?.context[key] !== undefined) return [];
   return containers
     .filter(({ context }) => context[key] === undefined)

@@ -1,26 +1,24 @@
-import { listContainers } from "../containers.ts";
 import {
   allowOnly,
+  type CheckedPod,
   type Control,
   forbid,
   hasUserNamespace,
   isForWindows,
-  listSecurityContexts,
   MAX_VIOLATIONS,
-  type Pod,
   requireInContext,
   type Violation,
 } from "./control.ts";
 
 export const privileged: Control = (pod) =>
-  listContainers(pod).flatMap(({ path, container }) =>
+  pod.containers.flatMap(({ path, container }) =>
     forbid(`${path}.securityContext.privileged`, container.securityContext?.privileged),
   );
 
 export const privilegeEscalation: Control = (pod, version) =>
   isForWindows(pod, version)
     ? []
-    : listContainers(pod)
+    : pod.containers
         .filter(({ container }) => container.securityContext?.allowPrivilegeEscalation !== false)
         .map(({ path }) => ({
           field: `${path}.securityContext.allowPrivilegeEscalation`,
@@ -48,7 +46,7 @@ export const baselineCapabilities: Control = (pod) => allowCapabilities(pod, DEF
 
 export const restrictedCapabilities: Control = (pod, version) => {
   if (isForWindows(pod, version)) return [];
-  const withoutDropAll = listContainers(pod).filter(
+  const withoutDropAll = pod.containers.filter(
     ({ container }) => !container.securityContext?.capabilities?.drop?.includes("ALL"),
   );
   return [
@@ -60,8 +58,8 @@ export const restrictedCapabilities: Control = (pod, version) => {
   ];
 };
 
-function allowCapabilities(pod: Pod, allowed: readonly string[]): Violation[] {
-  return listContainers(pod).flatMap(({ path, container }) => {
+function allowCapabilities(pod: CheckedPod, allowed: readonly string[]): Violation[] {
+  return pod.containers.flatMap(({ path, container }) => {
     const names = container.securityContext?.capabilities?.add ?? [];
     const forbidden = [...names.entries()].filter(([, name]) => !allowed.includes(name)).slice(0, MAX_VIOLATIONS);
     // Quote an empty name, which `allowOnly` would otherwise treat as unset.
@@ -73,7 +71,7 @@ function allowCapabilities(pod: Pod, allowed: readonly string[]): Violation[] {
 
 export const runAsNonRoot: Control = (pod, version) => {
   if (hasUserNamespace(pod, version)) return [];
-  const asRoot = listSecurityContexts(pod).filter(({ context }) => context.runAsNonRoot === false);
+  const asRoot = pod.securityContexts.filter(({ context }) => context.runAsNonRoot === false);
   return [
     ...asRoot.map(({ path }) => ({ field: `${path}.runAsNonRoot`, message: "requires true" })),
     ...requireInContext(pod, "runAsNonRoot", "runAsNonRoot", "true"),
@@ -83,6 +81,6 @@ export const runAsNonRoot: Control = (pod, version) => {
 export const runAsUser: Control = (pod, version) =>
   hasUserNamespace(pod, version)
     ? []
-    : listSecurityContexts(pod)
+    : pod.securityContexts
         .filter(({ context }) => context.runAsUser === 0)
         .map(({ path }) => ({ field: `${path}.runAsUser`, message: "does not allow 0 (root)" }));

@@ -1,4 +1,4 @@
-import { type Control, MAX_VIOLATIONS, type Pod, type Violation } from "./control.ts";
+import { type Control, MAX_VIOLATIONS, type Pod, toCheckedPod, type Violation } from "./control.ts";
 import {
   cgroupMountModes,
   hostCgroupNamespaces,
@@ -65,9 +65,10 @@ const RESTRICTED: typeof BASELINE = [
 export function findViolations(pod: Pod, level: "baseline" | "restricted", version: string): Violation[] {
   const minor = version === "latest" ? Infinity : Number(version.slice("v1.".length));
   const controls = level === "baseline" ? BASELINE : [...BASELINE, ...RESTRICTED];
+  const checked = toCheckedPod(pod);
   const violations = controls
     .filter(([since]) => minor >= since)
-    .flatMap(([, control]) => control(pod, minor).slice(0, MAX_VIOLATIONS));
+    .flatMap(([, control]) => control(checked, minor).slice(0, MAX_VIOLATIONS));
   // Keep the last violation per field, so that the stricter message of `restricted` replaces that of `baseline`.
   return [...new Map(violations.map((violation) => [violation.field, violation])).values()];
 }
