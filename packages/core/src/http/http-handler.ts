@@ -45,9 +45,9 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const runner = new RouteRunner(options);
   const reviewRouter = new Router({ sensitive: true, strict: true });
   const recordIds = new WeakMap<IncomingMessage, string>();
-  const findRecordedRoute = ({ req, path }: Context): Route | undefined => {
-    const id = recordIds.get(req);
-    return id === undefined ? undefined : getRecordedRoute?.(path, id);
+  const findRecordedRoute = (ctx: Context): Route | undefined => {
+    const id = recordIds.get(ctx.req);
+    return id === undefined ? undefined : getRecordedRoute?.(ctx.path, id);
   };
   for (const [path, route] of routes) {
     // No record has a conversion, and its path needs no client certificate.
@@ -139,6 +139,6 @@ function createProbeRouter({ notReady, deadlocked, sanityCheck, log }: HttpHandl
 }
 
 function getPath({ url = "" }: IncomingMessage): string {
-  const [path = ""] = url.split("?", 1);
-  return path;
+  const queryStart = url.indexOf("?");
+  return queryStart === -1 ? url : url.slice(0, queryStart);
 }

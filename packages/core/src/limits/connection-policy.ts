@@ -1,5 +1,6 @@
 import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { isContainer } from "../json/values.ts";
 import type { Buffers } from "./buffers.ts";
 import { createConnectionAging } from "./connection-age.ts";
 
@@ -21,7 +22,7 @@ export class ConnectionPolicy {
     if (this.#latestResponses.get(socket)?.writableEnded === false) socket.destroy();
     if (socket.destroyed) return false;
     this.#latestResponses.set(socket, response);
-    response.once("close", () => buffers.release(socket));
+    response.on("close", () => buffers.release(socket));
     return true;
   }
 
@@ -52,8 +53,10 @@ export class ConnectionPolicy {
 /** Adds up the lengths of a response's strings, because Koa only serializes it after the user's middleware. */
 function estimateSize(value: unknown): number {
   if (typeof value === "string" || Buffer.isBuffer(value)) return value.length;
-  if (typeof value !== "object" || value === null) return 0;
+  if (!isContainer(value)) return 0;
   let size = 0;
-  for (const member of Object.values(value)) size += estimateSize(member);
+  for (const key in value) {
+    if (Object.prototype.hasOwnProperty.call(value, key)) size += estimateSize(value[key]);
+  }
   return size;
 }
