@@ -35,7 +35,7 @@ describe("Reviewer.review(request, options)", () => {
     const creationTimestamp = new Date(0);
     let received: unknown;
     const looks = plugin("looks", { mutate: ({ object }) => void (received = object.metadata) });
-    await reviewWith("mutate", [looks], { object: { metadata: { creationTimestamp } } as never });
+    await reviewWith("mutate", [looks], { object: { metadata: { creationTimestamp } } });
     expect(received).to.deep.equal({ creationTimestamp });
   });
 
