@@ -64,6 +64,16 @@ describe("the data that a plugin receives", () => {
     expectOrdinary(convertObject(conversion, thing, "v2"));
   });
 
+  it("is a copy in a conversion, even if the metadata is a class instance", () => {
+    const versions = { v1: { toHub: () => ({}), fromHub: () => ({}) } };
+    const conversion = defineConversion({ resource: "example.com/things", kind: "Thing", hub: "v2", versions });
+    const metadata = new (class V1ObjectMeta {
+      labels = { a: "b" };
+    })();
+    const converted = convertObject(conversion, { apiVersion: "example.com/v1", kind: "Thing", metadata }, "v2");
+    expect([metadata.labels, converted.metadata.labels].some(Object.isFrozen)).to.equal(false);
+  });
+
   it("consists of plain objects in the request", async () => {
     const handle: Handler = (request) => {
       const { object, userInfo, options } = request;

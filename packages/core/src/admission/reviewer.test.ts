@@ -20,15 +20,13 @@ describe("Reviewer.review(request, options)", () => {
     expect(denials.map((denial) => denial.plugin)).to.deep.equal(["other"]);
   });
 
-  it("freezes all of a request from HTTP, except class instances that aroundReview has added", async () => {
-    const span = new (class Span {
-      self = this;
-    })();
+  it("freezes all of a request from HTTP", async () => {
     const [object, oldObject] = [{ spec: { containers: [{}] } }, { spec: { containers: [{}] } }];
-    const request = { object, oldObject, options: { dryRun: [] }, span };
-    await reviewWith("validate", [denying("a")], request, { isFromHttp: true });
-    const values = [object.spec.containers[0], oldObject.spec.containers[0], request.options.dryRun, span];
-    expect(values.map(Object.isFrozen)).to.deep.equal([true, true, true, false]);
+    const options = { dryRun: [] };
+    await reviewWith("validate", [denying("a")], { object, oldObject, options }, { isFromHttp: true });
+    expect([object.spec.containers[0], oldObject.spec.containers[0], options.dryRun].every(Object.isFrozen)).to.equal(
+      true,
+    );
   });
 
   it("gives a mutator the class instances of a request that isn't from HTTP", async () => {

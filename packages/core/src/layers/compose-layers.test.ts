@@ -55,3 +55,25 @@ describe("the request lifecycle in docs/architecture.md", () => {
     });
   }
 });
+
+describe("aroundReview", () => {
+  const start = useServers();
+
+  it("can add class instances to the object", async () => {
+    const seen: unknown[] = [];
+    const hook = {
+      on: { "v1/pods": ["CREATE"] },
+      handle: ({ object }: { object: object }) => void seen.push(Reflect.get(object, "added")),
+    } as const;
+    const added = /a/g;
+    const server = await start([definePlugin({ name: "reader", mutate: hook, validate: hook })()], {
+      aroundReview({ request }, next) {
+        Object.assign(request.object ?? {}, { added });
+        return next();
+      },
+    });
+    for (const phase of ["mutate", "validate"]) await server.review(`/${phase}/${WEBHOOK}`, createReview());
+    expect(seen).to.deep.equal([added, added]);
+    expect(Object.isFrozen(added)).to.equal(false);
+  });
+});

@@ -58,8 +58,11 @@ export function composeLayers(
 }
 
 function callAroundReview(aroundReview: AroundReview): Layer {
-  return (next, endpoint) => (request, options) =>
-    aroundReview({ endpoint, request, headers: options?.headers ?? {} }, () => next(request, options));
+  return (next, endpoint) => (request, options) => {
+    // The user's function can add anything to the request.
+    const review = () => next(request, { ...options, isJson: false });
+    return aroundReview({ endpoint, request, headers: options?.headers ?? {} }, review);
+  };
 }
 
 /** Protects a review from a plugin that has polluted a prototype in a timer or a callback. */
