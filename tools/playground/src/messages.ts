@@ -1,4 +1,5 @@
 /** The messages between the page and its worker. */
+import type { PatchOperation } from "@gatewright/core";
 import type { Hunk, Finding as ShownFinding, YamlLine } from "@gatewright/ui/yaml";
 import type { State } from "./state.ts";
 
@@ -62,7 +63,7 @@ export interface ObjectResult {
   /** The document as YAML. Empty if no finding has a field. */
   readonly lines: readonly YamlLine[];
   /** The mutations of the object and of its Pods. `hunks` is undefined if there are too many changes to show. */
-  readonly diffs: readonly { title: string; hunks: readonly Hunk[] | undefined }[];
+  readonly diffs: readonly { title: string; hunks: readonly Hunk[] | undefined; patch: readonly PatchOperation[] }[];
 }
 
 /** Reviews the manifest of a state with its policies and its plugin. */

@@ -256,6 +256,10 @@ describe("the playground page", () => {
     await waitForResult(page, "run-as-nonroot: runAsUser: must be >= 1");
     await editor("runAsUser").fill("77");
     await waitForResult(page, /1 changed, 1 allowed.*runAsUser: 77.*Changes to its Pods.*runAsUser: 77/);
+    const patches = (await page.locator(".json-patch").allTextContents()).map((text) => JSON.parse(text));
+    const patch = [{ op: "add", path: "/spec/securityContext/runAsUser", value: 77 }];
+    expect(patches).to.have.length(2);
+    for (const shown of patches) expect(shown).to.include.deep.members(patch);
     await editor("skippedNamespaces").fill("other, default");
     await waitForResult(page, "2 allowed");
   });

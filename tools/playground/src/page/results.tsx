@@ -1,4 +1,4 @@
-import { Diff, Findings, MarkedYaml, ResultIcon, resultNames, shorten } from "@gatewright/ui";
+import { Diff, Findings, JsonPatch, MarkedYaml, ResultIcon, resultNames, shorten } from "@gatewright/ui";
 import type { Issue, ObjectResult, SandboxResponse } from "../messages.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
@@ -126,10 +126,12 @@ function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
           onEdit={(field) => goTo("manifest", getFinding(field)?.manifestLine ?? 1)}
         />
       )}
-      {diffs.map(({ title, hunks }) => (
+      {diffs.map(({ title, hunks, patch }) => (
         <>
           <h3>{title}</h3>
           <Diff hunks={hunks} />
+          <h3>{title} as a JSON Patch</h3>
+          <JsonPatch patch={patch} />
         </>
       ))}
     </>

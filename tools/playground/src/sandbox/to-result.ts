@@ -75,10 +75,12 @@ function locateFindings(
 
 function listDiffs(request: AdmissionRequest, review: SubjectReview | undefined): ObjectResult["diffs"] {
   const diffs = [];
-  if (review?.patch.length) diffs.push({ title: "Changes", hunks: diffYaml(request.object, review.object) });
+  if (review?.patch.length) {
+    diffs.push({ title: "Changes", hunks: diffYaml(request.object, review.object), patch: review.patch });
+  }
   const pods = review?.pods;
   if (pods?.patch.length) {
-    diffs.push({ title: "Changes to its Pods", hunks: diffYaml(pods.request.object, pods.object) });
+    diffs.push({ title: "Changes to its Pods", hunks: diffYaml(pods.request.object, pods.object), patch: pods.patch });
   }
   return diffs;
 }
