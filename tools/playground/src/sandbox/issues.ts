@@ -25,14 +25,17 @@ export function findCodeLine(error: unknown): number | undefined {
   return cause === undefined ? undefined : findCodeLine(cause);
 }
 
-/** Guesses the line of an error that has no position, by searching the source for a string that the message quotes. */
+/**
+ * Finds the line of an issue in a plugin's definition, by searching the source for the name that the message quotes.
+ * Returns undefined unless exactly one line has that name.
+ */
 function findQuotedLine(message: string, pluginSource: string): number | undefined {
-  const lines = pluginSource.split("\n");
   // Skip the plugin's own name, which core quotes at the start of its messages and which would always match.
-  const quotes = message.replace(/^plugin ".*?"/, "").matchAll(/["']([^"']+)["']/g);
-  return [...quotes]
-    .map(([, text = ""]) => lines.findLastIndex((line) => line.includes(text)) + 1)
-    .find((line) => line > 0);
+  const [, name] = /"([^"]+)"/.exec(message.replace(/^plugin ".*?"/, "")) ?? [];
+  if (name === undefined) return undefined;
+  const hasName = (line: string) => line.split(/[^\w./*-]+/).includes(name);
+  const lines = pluginSource.split("\n").flatMap((line, index) => (hasName(line) ? [index + 1] : []));
+  return lines.length === 1 ? lines[0] : undefined;
 }
 
 /** Names the plugin or webhook option that a JSON pointer refers to, such as `the webhook: timeoutSeconds`. */
@@ -63,7 +66,7 @@ export function toIssues(
         : { source: "config", message: `${describePointer(issue.pointer, pluginNames)}: ${issue.message}` },
     );
   }
-  const line = findCodeLine(error) ?? (source === "code" ? findQuotedLine(message, pluginSource) : undefined);
+  const line = findCodeLine(error);
   if (line === undefined) return [{ source, message }];
   // Drop the `(line:column)` suffix of Sucrase's syntax errors, because the page shows the line separately.
   return [{ source: "code", message: message.replace(/ \(\d+:\d+\)$/, ""), line }];
