@@ -271,11 +271,16 @@ describe("the playground page", () => {
     for (const shown of patches) expect(shown).to.include.deep.members(patch);
     await editor("skippedNamespaces").fill("other, default");
     await waitForResult(page, "2 allowed");
+    await page.getByRole("checkbox", { name: "run-as-nonroot" }).uncheck();
+    await page.getByRole("checkbox", { name: "run-as-nonroot" }).check();
+    expect(await editor("runAsUser").inputValue()).to.equal("77");
   });
 
-  it("keeps the user's plugin running after a reload, and after going back from an example", async () => {
+  it("keeps the user's plugin running after an immediate or a later reload, and after going back from an example", async () => {
     await page.goto(`${playground.url}#recipe=name-pattern`);
     await replaceText(editor("Plugin"), PLUGIN);
+    await page.reload();
+    await waitForResult(page, "Policies: few-replicas");
     await tab("Manifest").click();
     await replaceText(editor("Manifest"), DEPLOYMENT);
     await page.waitForURL(({ hash }) => Buffer.from(hash.slice("#state=".length), "base64url").includes("replicas: 7"));

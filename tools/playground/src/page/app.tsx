@@ -1,11 +1,12 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Issue, SandboxResponse } from "../messages.ts";
 import { initialState } from "../state.ts";
+import { getLink } from "./draft.ts";
 import type { Mark } from "./editor.ts";
 import type { ExportProject } from "./export-project.tsx";
 import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
 import { DocsLink, Examples, TABS, type Tab, TabPanel, Tabs } from "./navigation.tsx";
-import { getLink, type OpenedLink } from "./open-link.ts";
+import type { OpenedLink } from "./open-link.ts";
 import { Results, SummaryIcon, summarize } from "./results.tsx";
 import { type Session, type SessionOptions, useSession } from "./session.ts";
 import { TextEditor } from "./text-editor.tsx";

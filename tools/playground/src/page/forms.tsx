@@ -1,4 +1,4 @@
-import { useId } from "preact/hooks";
+import { useId, useRef } from "preact/hooks";
 import { type Entry, getDocsPage } from "../catalog.ts";
 import type { Schema } from "../messages.ts";
 import type { ConfigTexts, State } from "../state.ts";
@@ -105,14 +105,16 @@ export function Policies({
   change,
   catalog,
 }: StateProps & { catalog: readonly Entry[] }) {
+  // The last texts of every policy that has been selected, so that selecting it again restores them.
+  const lastTexts = Object.assign(useRef<Record<string, ConfigTexts>>({}).current, policies);
   return (
     <>
       <ul class="policies">
         {catalog.map(({ name, description, schema, state: exampleState }) => {
-          // `texts` is undefined unless the policy is selected. Selecting it starts with the example's configuration.
+          // `texts` is undefined unless the policy is selected. The first selection has the example's configuration.
           const { [name]: texts, ...otherPolicies } = policies;
-          const toggle = () =>
-            change({ policies: texts ? otherPolicies : { ...otherPolicies, ...exampleState.policies } });
+          const nextTexts = lastTexts[name] ?? exampleState.policies?.[name] ?? {};
+          const toggle = () => change({ policies: texts ? otherPolicies : { ...policies, [name]: nextTexts } });
           return (
             <li>
               <label>

@@ -1,5 +1,6 @@
 import { render } from "preact";
 import { App } from "./app.tsx";
+import { restoreDraft } from "./draft.ts";
 import { openLink } from "./open-link.ts";
 import { Sandbox } from "./sandbox.ts";
 
@@ -29,5 +30,6 @@ async function showCurrentLink(): Promise<void> {
 }
 
 if (isEmbedded) followParentTheme();
+else restoreDraft();
 addEventListener("hashchange", () => void showCurrentLink());
 void showCurrentLink();

@@ -2,7 +2,7 @@ import catalog from "bundled:catalog";
 import initialResponse from "bundled:initial-response";
 import { getExample } from "../catalog.ts";
 import type { SandboxResponse } from "../messages.ts";
-import { initialState, parseState, type State, toFragment } from "../state.ts";
+import { initialState, parseState, type State } from "../state.ts";
 
 /** The content of a link. */
 export interface OpenedLink {
@@ -27,16 +27,6 @@ async function loadResponse(policy: string): Promise<SandboxResponse | undefined
 }
 
 const loadRecipes = async () => (await loadExamples()).recipes;
-
-export const getLink = (state: State) => `${location.origin}${location.pathname}#${toFragment(state)}`;
-
-/**
- * Writes the state into the address bar, so that a reload and "Back" restore it. The history entry also records the
- * user's consent, because a link cannot set `history.state`.
- */
-export function saveDraft(state: State, isUntrusted: boolean): void {
-  history.replaceState(isUntrusted ? null : { ownCode: state.code }, "", getLink(state));
-}
 
 /** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
 export async function openLink(hash: string): Promise<OpenedLink> {

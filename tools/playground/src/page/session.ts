@@ -3,8 +3,9 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { Entry } from "../catalog.ts";
 import type { SandboxResponse } from "../messages.ts";
 import type { State } from "../state.ts";
+import { saveDraft, stashDraft } from "./draft.ts";
 import type { Tab } from "./navigation.tsx";
-import { loadExamples, type OpenedLink, saveDraft } from "./open-link.ts";
+import { loadExamples, type OpenedLink } from "./open-link.ts";
 import type { GoTo } from "./results.tsx";
 import type { Sandbox } from "./sandbox.ts";
 
@@ -46,12 +47,18 @@ function useEntries(hasWorker: boolean) {
 
 function useAutosave({ opened, isEmbedded }: SessionOptions, state: State, isUntrusted: boolean): void {
   useLayoutEffect(() => {
-    if (isEmbedded || state === opened.state) return undefined;
+    if (isEmbedded) return undefined;
+    const isEdited = state !== opened.state;
     const { hash } = location;
     // Don't overwrite a link that the user has opened in the meantime.
-    const save = () => hash === location.hash && saveDraft(state, isUntrusted);
+    const save = () => isEdited && hash === location.hash && saveDraft(state, isUntrusted);
     const timer = setTimeout(save, SAVE_AFTER_MS);
-    return () => clearTimeout(timer);
+    const stash = () => stashDraft(isEdited ? { state, isUntrusted } : null);
+    addEventListener("pagehide", stash);
+    return () => {
+      clearTimeout(timer);
+      removeEventListener("pagehide", stash);
+    };
   }, [state, isUntrusted]);
 }
 
