@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
 import { toJsonSchema } from "@gatewright/core/config";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import { getPath } from "@gatewright/simulator/unstructured";
 import { toYaml } from "@gatewright/ui/yaml";
 import { parse } from "yaml";
 import type { Entry, Example } from "./src/catalog.ts";
@@ -20,7 +21,7 @@ const readText = (file: string) => readFileSync(file, "utf8");
 interface ExampleFile {
   config?: object;
   webhook?: object;
-  entry?: object;
+  entry?: { podTemplates?: "off" };
   namespaceLabels?: Record<string, string>;
   existing?: KubernetesObject[];
   allowed?: KubernetesObject[];
@@ -109,7 +110,7 @@ function toSharedState(example: ExampleFile) {
   };
 }
 
-function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile): Example[] {
+function listExamples({ denied = [], changed = [], allowed = [], entry }: ExampleFile): Example[] {
   const usedLabels: string[] = [];
   const toExample = (result: string, object?: KubernetesObject, command: Example["command"] = "apply") => {
     const action = command === "delete" ? "delete " : "";
@@ -118,10 +119,12 @@ function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile):
     const count = usedLabels.filter((other) => other === label).length;
     return { label: count > 1 ? `${label} (${count})` : label, command, manifest: toYaml(object) };
   };
+  // With `podTemplates: off`, a policy for Pods never receives a workload, so the page has no verdict to show.
+  const isChecked = (object: object) => entry?.podTemplates !== "off" || !getPath(object, "spec", "template");
   return [
     ...denied.map((testCase) => toExample("denied", testCase.apply ?? testCase.delete, testCase.delete && "delete")),
     ...changed.map(({ apply, to }) => toExample(hasFields(apply, to) ? "allowed" : "changed", apply)),
-    ...allowed.map((object) => toExample("allowed", object)),
+    ...allowed.filter(isChecked).map((object) => toExample("allowed", object)),
   ];
 }
 

@@ -57,6 +57,8 @@ export interface ObjectResult {
   readonly uncheckedReason?: string | undefined;
   /** Whether a policy matches the object, but the webhook excludes the request. */
   readonly isExcluded?: boolean;
+  /** Why the object is allowed without a call: one of the webhook's selectors exempts it. */
+  readonly exemption?: string;
   /** The lines that kubectl prints. */
   readonly output: readonly string[];
   readonly findings: readonly Finding[];

@@ -112,6 +112,7 @@ function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
   return (
     <>
       {object.uncheckedReason && <p>{shorten(object.uncheckedReason)}</p>}
+      {object.exemption && <p>{shorten(object.exemption)}</p>}
       <Findings findings={findings.filter(({ field }) => !field)} />
       {codeLine && (
         <button type="button" onClick={() => goTo("code", codeLine)}>
