@@ -50,6 +50,7 @@ Options:
   --resource <name>  the resource to review, such as apps/v1/deployments (default), v1/pods or example.com/v1/widgets
   --crd <file>       a CustomResourceDefinition, instead of --resource: the project also gets its types
   --kind <name>      the kind of a custom resource, such as Widget; with --crd, selects one of several
+  --playground       write only the tooling: the playground's Export command adds the other files
   --version          print the version
   -h, --help         print this help
 `;
@@ -83,10 +84,11 @@ export async function runCreate(
       parse: parseFolder,
     });
     const project = await chooseProject(prompter, values);
-    createProject(folder, project);
+    createProject(folder, { ...project, forPlayground: values.playground });
     // Leave raw mode before installing, so that Ctrl-C reaches npm.
     prompter.close();
     install?.(folder);
+    if (values.playground) return 0;
     if (project.crd?.hasDifferentVersions) stdout.write(CONVERSION_NOTE);
     if (startsInWarnMode(project)) stdout.write(WARN_MODE_NOTE);
     stdout.write(formatNextSteps(folder, project.template, { isInstalled: install !== undefined }));
@@ -195,6 +197,7 @@ function parseOptions(args: string[]) {
         resource: string,
         crd: string,
         kind: string,
+        playground: boolean,
         version: boolean,
         help: { ...boolean, short: "h" },
       },
