@@ -120,6 +120,12 @@ async function importReview(bundler: Bundler, sandboxModules: Generators): Promi
   return review;
 }
 
+/** Returns a function that runs the page's review in Node, without building the page. */
+export async function buildReview(): Promise<ReviewFunction> {
+  const bundler = new Bundler();
+  return importReview(bundler, createSandboxModules(await readCatalog(), bundler));
+}
+
 /** Returns `sandbox.html` with its scripts inlined, and with the hash that its Content Security Policy allows. */
 async function createSandboxHtml(bundler: Bundler, sandboxModules: Generators): Promise<string> {
   const script = await bundler.bundleSandboxScript("frame");

@@ -82,4 +82,8 @@ export interface SandboxResponse {
   readonly plugin?: { readonly name: string; readonly schema: Schema | undefined };
   /** The text of `gatewright.yaml`. */
   readonly configFile?: string;
+  /** Whether `configFile` puts the built-in policies into warn mode, although the page has enforced them. */
+  readonly addsWarnMode?: boolean;
+  /** The YAML of the request's Namespace, if the review has assumed that it exists. */
+  readonly namespaceFile?: string | undefined;
 }

@@ -1,5 +1,4 @@
-import { spawnSync } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
+import { glob, mkdtempDisposable, readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -7,6 +6,7 @@ import { afterEach, beforeEach, describe, it } from "mocha";
 import type { Locator, Page } from "playwright-core";
 import { axe } from "../../../extras/inspector/test/browser.ts";
 import { getResult, type Playground, replaceText, waitForResult } from "../test/page.ts";
+import { runCommand } from "../test/run-command.ts";
 import { usePlayground } from "../test/use-playground.ts";
 import { initialState } from "./state.ts";
 
@@ -36,24 +36,16 @@ export default definePlugin({
   },
 });`;
 
-/** Runs the page's command with the packages of this repository instead of those in a registry. */
-async function runCommand(command: string) {
-  const cwd = await mkdtemp(join(tmpdir(), "gatewright-playground-"));
-  const tools = join(import.meta.dirname, "../..");
-  const functions = `
-    mkdir clone && cd clone
-    npm() {
-      if [ "$1" = create ]; then node "${tools}/create-gatewright/dist/main.js" "$3" "\${@:5}"
-      elif [ "$1" = run ]; then node "${tools}/create-gatewright/dist/main.js" "\${@:4}"
-      else ln -s "${tools}/cli/node_modules" .; fi
-    }
-    npx() { node "${tools}/cli/dist/main.js" "\${@:3}"; }\n`;
-  const { stdout, stderr } = spawnSync("bash", ["-c", functions + command], {
-    cwd,
-    encoding: "utf8",
-  });
-  await rm(cwd, { recursive: true });
-  return stdout + stderr;
+/** Runs the page's command, and returns its output and the project's files. */
+async function exportProject(command: string) {
+  await using folder = await mkdtempDisposable(join(tmpdir(), "gatewright-playground-"));
+  const result = runCommand(command, folder.path);
+  const project = join(folder.path, "my-policies");
+  const files = new Map<string, string>();
+  for await (const path of glob(["*.*", "Dockerfile", "{plugins,samples,.github/workflows}/*"], { cwd: project })) {
+    files.set(path, await readFile(join(project, path), "utf8"));
+  }
+  return { ...result, files };
 }
 
 describe("the playground page", () => {
@@ -136,37 +128,48 @@ describe("the playground page", () => {
   });
 
   it("exports a command that reproduces the denials in a project, and is safe from shell injection", async () => {
-    const manifest = `${DEPLOYMENT}---\nkind: ConfigMap\napiVersion: v1\nmetadata: { name: a }\ndata: { a: "\nEND\n$(echo $((6 * 7)) ran >&2)\u0003" }`;
-    await page.goto(playground.toLink({ manifest, code: PLUGIN, runsCode: true }));
+    const injection = "\nEND\n$(echo $((6 * 7)) ran >&2)";
+    const manifest = `${DEPLOYMENT}---\nkind: ConfigMap\napiVersion: v1\nmetadata: { name: a }\ndata: { a: "x\ty${injection}" }\n`;
+    const code = `${PLUGIN.replace('"höchstens 5"', '"höchstens 5 for " + userInfo.username').replace("{ object }", "{ object, userInfo }")}\n/*${injection} */\n`;
+    const user = "-o'x\u0003 $(echo $((6 * 7)) ran >&2)";
+    await page.goto(playground.toLink({ manifest, code, user, runsCode: true }));
     await tab("Export").click();
     await page.getByText("The project does not contain the plugin").waitFor();
     await button("Show the plugin").click();
     await button("Run this plugin").click();
     await waitForResult(page, "höchstens 5");
     await tab("Export").click();
-    expect(await editor("plugins/few-replicas.ts").inputValue()).to.equal(`${PLUGIN}\n`);
-    expect(await editor("gatewright.yaml").inputValue()).not.to.contain("enforcement");
+    expect(await editor("plugins/few-replicas.ts").inputValue()).to.equal(code);
     const command = await editor("Command").inputValue();
-    expect(command).not.to.contain("\u0003");
-    const output = await runCommand(command);
-    expect(output).to.contain("höchstens 5").and.contain("shop has no version");
+    expect(command).not.to.match(/[^\P{Cc}\n]/u);
+    const { output, files } = await exportProject(command);
+    expect(output).to.match(/höchstens 5 for -o'x.* \$\(echo/);
+    expect(output).to.contain("no-latest-tag (enforcement: warn)").and.not.contain("few-replicas (enforcement");
     expect(output).not.to.contain("42 ran");
+    expect(files.get("samples/playground.yaml")).to.equal(manifest);
+    expect(files.get("gatewright.yaml")).to.equal(await editor("gatewright.yaml").inputValue());
+    const listed = [...(files.get("README.md") ?? "").matchAll(/^\| `(.*)`/gm)].map(([, path]) => path);
+    const tooling = ["README.md", "Dockerfile", "package.json", "tsconfig.json", ".github/workflows/ci.yaml"];
+    expect([...files.keys()]).to.have.members([...listed, ...tooling]);
+    expect([...files.values()].join("\n")).not.to.match(/require-?team|with(?:out)?-team|gatewright\.config/i);
   });
 
-  it("exports built-in policies in warn mode, as their template says, unless the user has chosen a mode", async () => {
-    await page.goto(playground.toLink({ manifest: DEPLOYMENT }));
-    await waitForResult(page, "shop has no version");
+  it("exports built-in policies in warn mode unless the user has chosen a mode, each time with a new name", async () => {
+    await page.goto(`${playground.url}#policy=protected-objects`);
+    await waitForResult(page, "data is protected");
     await tab("Export").click();
-    const output = await runCommand(await editor("Command").inputValue());
-    expect(output, output).to.include("starts in warn mode").and.include("shop has no version");
-    expect(output, output).to.include("no-latest-tag (enforcement: warn)");
+    await page.getByText("start in warn mode").first().waitFor();
+    const { status, output, files } = await exportProject(await editor("Command").inputValue());
+    expect(output).to.include("data is protected").and.include("protected-objects (enforcement: warn)");
+    expect(status).to.equal(1);
+    expect(JSON.parse(files.get("package.json") ?? "").scripts.test).to.equal("npm run review");
+    const [, name] = /^deployment:\n {2}name: (.+)/m.exec(files.get("gatewright.yaml") ?? "") ?? expect.fail();
 
-    await page.close();
-    page = await playground.openWindow();
     await page.goto(playground.toLink({ manifest: DEPLOYMENT, webhook: "enforcement: enforce" }));
     await waitForResult(page, "Deployment shop");
     await tab("Export").click();
-    expect(await editor("gatewright.yaml").inputValue()).to.contain("enforcement: enforce");
+    const config = await editor("gatewright.yaml").inputValue();
+    expect(config).to.contain("enforcement: enforce").and.not.contain("warn").and.not.contain(name);
   });
 
   it("exports required-resources without podTemplates, because a LimitRange's defaults only reach Pods", async () => {

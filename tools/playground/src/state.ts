@@ -30,6 +30,8 @@ export interface State {
 }
 
 export const WEBHOOK_NAME = "policies.example.com";
+/** The name of the simulated server. Each export replaces it with a unique one. */
+export const SERVER_NAME = "my-policies-3f9a1c";
 const MAX_FRAGMENT_LENGTH = 1_000_000;
 
 export const initialState: State = {

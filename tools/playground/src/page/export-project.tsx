@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
 import type { SandboxResponse } from "../messages.ts";
-import { describeProject, REQUIREMENTS } from "../project.ts";
+import { createServerName, describeProject, REQUIREMENTS } from "../project.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
 
 const MAX_TEXTAREA_ROWS = 20;
-const WARN_MODE_NOTE =
-  "Unless you've set enforcement, the project starts in warn mode, so it only reports what it would deny or change.";
+/** Matches characters such as Ctrl-C, which a file from an untrusted link must not carry into a terminal. */
+const CONTROL_CHARACTERS = /[^\P{Cc}\n\t]/gu;
 
 function Copyable({ title, help, text }: { title: string; help?: string; text: string }) {
   const [lastCopy, setLastCopy] = useState<{ text: string; status: string }>();
@@ -36,7 +36,8 @@ function Copyable({ title, help, text }: { title: string; help?: string; text: s
 
 /** The link, the files and the command for the reviewed state. */
 export function ExportProject({ state, response, link }: { state: State; response: SandboxResponse; link: string }) {
-  const { files, command } = describeProject(state, response);
+  const [serverName] = useState(createServerName);
+  const { files, command, notes } = describeProject(state, response, serverName);
   const hasPlugins = response.plugin !== undefined || Object.keys(state.policies).length > 0;
   return (
     <>
@@ -49,12 +50,14 @@ export function ExportProject({ state, response, link }: { state: State; respons
         <p>To export a project, select at least one policy and fix all errors.</p>
       ) : (
         <>
-          {files.map(({ path, text }) => (
-            <Copyable title={path} text={text} />
-          ))}
+          {files
+            .filter(({ isShown }) => isShown)
+            .map(({ path, text }) => (
+              <Copyable title={path} text={text.replaceAll(CONTROL_CHARACTERS, "")} />
+            ))}
           <Copyable
             title="Command"
-            help={`Creates a project with these files, and reviews your manifest. ${response.plugin ? "" : WARN_MODE_NOTE} ${REQUIREMENTS}`}
+            help={["Creates a project with these files, and reviews your manifest.", ...notes, REQUIREMENTS].join(" ")}
             text={command}
           />
           <p>

@@ -1,0 +1,118 @@
+import { mkdir, mkdtempDisposable, symlink, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
+import { parseYaml } from "@gatewright/ui/yaml";
+import { expect } from "chai";
+import { runGatewright } from "gatewright/cli";
+import { before, describe, it } from "mocha";
+import { createTestTerminal } from "../../cli/test/test-terminal.ts";
+import { buildReview } from "../build.ts";
+import { readCatalog, readRecipes } from "../read-examples.ts";
+import { getExample } from "./catalog.ts";
+import type { ReviewFunction, SandboxResponse } from "./messages.ts";
+import { describeProject } from "./project.ts";
+import { initialState, type State } from "./state.ts";
+
+const entries = [...(await readCatalog()), ...readRecipes()];
+
+const PACKAGE_JSON = { name: "my-policies", type: "module", exports: { "./*": "./plugins/*.ts" } };
+
+/** Denies every request, with a message that shows what it has received and read. */
+const ECHO_PLUGIN = `import { definePlugin } from "@gatewright/core";
+export default definePlugin({
+  name: "echo",
+  reads: { "v1/namespaces": { cache: false } },
+  validate: {
+    on: { "v1/configmaps": ["CREATE", "UPDATE", "DELETE"] },
+    async handle({ operation, namespace, userInfo, object, oldObject }, { cluster, deny }) {
+      const exists = (await cluster.get("v1/namespaces", namespace)) !== undefined;
+      deny(JSON.stringify([operation, namespace, exists, userInfo, object?.data, oldObject?.data]));
+    },
+  },
+});`;
+
+const toConfigMap = (value: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata:\n  a: ${value}\n`;
+
+/** Writes the exported files, and runs the project's review in this process. */
+async function reviewInProject(state: State, response: SandboxResponse): Promise<ReviewReport> {
+  const { files, reviewArguments } = describeProject(state, response, "my-policies-000000");
+  await using folder = await mkdtempDisposable(join(tmpdir(), "gatewright-export-"));
+  for (const { path, text } of [...files, { path: "package.json", text: JSON.stringify(PACKAGE_JSON) }]) {
+    await mkdir(dirname(join(folder.path, path)), { recursive: true });
+    await writeFile(join(folder.path, path), text);
+  }
+  await symlink(join(import.meta.dirname, "../node_modules"), join(folder.path, "node_modules"));
+  const terminal = createTestTerminal({ cwd: folder.path });
+  await runGatewright([...reviewArguments, "--output=json"], terminal);
+  expect(terminal.out(), terminal.err()).not.to.be.empty;
+  return JSON.parse(terminal.out()) as ReviewReport;
+}
+
+describe("an exported project", () => {
+  let review: ReviewFunction;
+  before(async () => {
+    review = await buildReview();
+  });
+
+  /** Asserts that the project has the page's result, denials and patch for one object, and returns the page's result. */
+  async function expectAgreement(changes: Partial<State>, label: string) {
+    const input = { ...initialState, ...changes };
+    // Choose the mode that the page uses by default, so that the export doesn't add warn mode.
+    const state = { ...input, webhook: `${input.webhook}enforcement: enforce\n` };
+    const response = await review(state);
+    const shown = response.objects[0] ?? expect.fail(`${label}: ${JSON.stringify(response.issues)}`);
+    const { objects } = await reviewInProject(state, response);
+    const patch = shown.diffs.find(({ title }) => title === "Changes")?.patch ?? [];
+    expect(
+      objects.map(({ result }) => result),
+      label,
+    ).to.deep.equal([shown.result]);
+    if (shown.result !== "denied") expect(objects[0]?.patch, label).to.deep.equal(patch);
+    const denials = objects[0]?.messages.filter(({ kind, ofPods }) => kind === "denial" && !ofPods) ?? [];
+    const shownDenials = shown.findings.filter(({ kind }) => kind === "denial");
+    expect(denials, label).to.have.length(shownDenials.length);
+    for (const [index, { message }] of shownDenials.entries()) {
+      expect(denials[index]?.message, label).to.contain(message);
+    }
+    return shown;
+  }
+
+  for (const entry of entries) {
+    it(`agrees with the page and with the name of each example of ${entry.name}`, async () => {
+      for (const [index, { label }] of entry.examples.entries()) {
+        const { result, uncheckedReason } = await expectAgreement(getExample(entry, index), label);
+        expect(uncheckedReason ?? result, label).to.equal(label.split(":")[0]);
+      }
+    });
+  }
+
+  it("only warns for built-in policies, in a webhook of their own beside an enforced plugin", async () => {
+    const state = { ...initialState, runsCode: true };
+    const response = await review(state);
+    const { objects } = await reviewInProject(state, response);
+    expect(objects[0]?.messages.map(({ plugin, enforcement }) => `${plugin} ${enforcement}`)).to.have.members([
+      "owner-label enforce",
+      "pod-security warn",
+      "no-latest-tag warn",
+    ]);
+    const { webhooks } = parseYaml(response.configFile ?? "") as { webhooks: Record<string, { enforcement?: string }> };
+    expect(Object.values(webhooks).map(({ enforcement }) => enforcement)).to.deep.equal(["warn", undefined]);
+  });
+
+  for (const [label, changes] of Object.entries<Partial<State>>({
+    "a user with groups": { user: " jane doe ", groups: "dev, -qa, system:authenticated" },
+    "groups without a user": { groups: "dev" },
+    "a service account": { user: "system:serviceaccount:shop:ci" },
+    "a namespace with spaces around it": { namespace: " shop " },
+    "the namespace of another installation": { namespace: "gatewright-system" },
+    "an update": { existing: toConfigMap("old") },
+    "a deletion": { command: "delete" },
+    "the deletion of an existing object": { command: "delete", existing: toConfigMap("old") },
+  })) {
+    it(`repeats the page's request for ${label}`, async () => {
+      const state = { manifest: toConfigMap("new"), policies: {}, code: ECHO_PLUGIN, runsCode: true, ...changes };
+      expect((await expectAgreement(state, label)).result).to.equal("denied");
+    });
+  }
+});
