@@ -229,7 +229,7 @@ export interface DeclaredRead {
   readonly cache?: boolean | undefined;
 }
 
-/** Returns the selections of a read for a server in the given namespace. */
+/** Returns the selections of a read for a server in the given namespace. @internal */
 export function getSelections(
   { selections, ownNamespace }: DeclaredRead,
   namespace: string,

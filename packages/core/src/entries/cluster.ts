@@ -12,6 +12,7 @@ export type {
   ObjectSelection,
   ScopedClusterFactory,
 } from "../cluster/cluster.ts";
+export { getSelections } from "../cluster/cluster.ts";
 export type {
   CallOptions,
   ObjectList,

@@ -50,9 +50,9 @@ export function composeLayers(
   layers.push(revertPollutionFirst(log));
   if (isWatched) layers.push(withWatchdog);
 
-  const wrap = ({ endpoint, review }: Reviewer): Reviewer => ({
-    endpoint,
-    review: layers.reduceRight((next, layer) => layer(next, endpoint), review),
+  const wrap = (reviewer: Reviewer): Reviewer => ({
+    ...reviewer,
+    review: layers.reduceRight((next, layer) => layer(next, reviewer.endpoint), reviewer.review),
   });
   return new Map([...reviewers].map(([path, reviewer]) => [path, wrap(reviewer)]));
 }
