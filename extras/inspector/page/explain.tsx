@@ -19,18 +19,21 @@ const exampleRequest: AdmissionRequest = {
   oldObject: null,
 };
 
+const ANSWERS = { called: "Called", skipped: "Not called", rejected: "Rejects the request", unchecked: "Not checked" };
+
 /** Lists the webhooks, and whether the API server would call each one. */
 function Matches({ matches }: { matches: readonly WebhookMatch[] }) {
-  const calledCount = matches.filter(({ isCalled }) => isCalled).length;
+  const count = (wanted: WebhookMatch["answer"]) => matches.filter(({ answer }) => answer === wanted).length;
   return (
     <>
       <p role="status">
-        The API server calls {calledCount} of {matches.length} webhooks.
+        The API server calls {count("called")} of {matches.length} webhooks.
+        {count("unchecked") > 0 && ` Only the cluster can decide for ${count("unchecked")} more.`}
       </p>
       <ul class="matches">
-        {matches.map(({ phase, webhook, isCalled, reason }) => (
+        {matches.map(({ phase, webhook, answer, reason }) => (
           <li>
-            <b class={isCalled ? "called" : "excluded"}>{isCalled ? "Called" : "Not called"}</b>
+            <b class={answer === "called" ? "called" : "excluded"}>{ANSWERS[answer]}</b>
             <code>{`${phase} ${webhook}`}</code>
             {reason && <p>{reason}</p>}
           </li>
@@ -44,13 +47,13 @@ const explain = (request: AdmissionRequest) => post<WebhookMatch[]>("api/explain
 
 /** Explains why each webhook does or doesn't match a recorded request. */
 export function ExplainReview({ request }: { request: AdmissionRequest }) {
-  const [matches, setMatches] = useState<readonly WebhookMatch[]>([]);
+  const [matches, setMatches] = useState<readonly WebhookMatch[]>();
   const [errorMessage, setErrorMessage] = useState("");
   useEffect(() => {
     explain(request).then(setMatches, (error: Error) => setErrorMessage(error.message));
   }, [request]);
   if (errorMessage) return <p class="problem">{errorMessage}</p>;
-  return <Matches matches={matches} />;
+  return matches && <Matches matches={matches} />;
 }
 
 /** Explains why each webhook does or doesn't match an object that the user enters. */

@@ -51,12 +51,4 @@ export interface ReplayResult {
   readonly after: RecordedReview;
 }
 
-/** Says whether the API server calls a webhook for a request. @internal */
-export interface WebhookMatch {
-  readonly phase: "mutate" | "validate";
-  /** Name of the webhook in its registration: `pods.example.com`. */
-  readonly webhook: string;
-  readonly isCalled: boolean;
-  /** The rule, selector or condition that excludes the request: `no rule has the resource secrets`. */
-  readonly reason?: string;
-}
+export type { WebhookMatch } from "@gatewright/simulator";

@@ -35,8 +35,8 @@ export interface InspectorOptions {
    * @param before - the recorded review whose request was changed
    */
   replay(path: string, request: AdmissionRequest, before?: RecordedReview): Promise<RecordedReview>;
-  /** Says which webhooks the API server would call for a request. @default an empty list */
-  explain?(request: AdmissionRequest): Promise<readonly WebhookMatch[]>;
+  /** Says which webhooks the API server would call for a request. */
+  explain(request: AdmissionRequest): Promise<readonly WebhookMatch[]>;
 }
 
 /** The HTTP server of the page. @internal */
@@ -152,7 +152,7 @@ function createApiRouter(
     ctx.body = await reviewAsDryRun(await readJson<ReviewRequest>(ctx));
   });
   api.post("/explain", async (ctx) => {
-    ctx.body = (await options.explain?.(await readJson<AdmissionRequest>(ctx))) ?? [];
+    ctx.body = await options.explain(await readJson<AdmissionRequest>(ctx));
   });
   return api;
 }

@@ -34,6 +34,18 @@ async function start(port: number) {
 }
 
 describe("withInspector(options, port)", () => {
+  it("says for each webhook why the API server wouldn't call it", async () => {
+    const { webhooks, inspectorPort } = await start(0);
+    const explain = async (namespace: string) => {
+      const body = JSON.stringify({ ...request, namespace });
+      return (await fetch(`http://127.0.0.1:${inspectorPort}/api/explain`, { method: "POST", body })).json();
+    };
+    const [called, [skipped]] = [await explain("shop"), await explain("kube-system")];
+    await webhooks.close();
+    expect(called).to.deep.equal([{ phase: "validate", webhook: "pods.example.com", answer: "called" }]);
+    expect(skipped.reason).to.include("the namespaceSelector excludes the namespace kube-system");
+  });
+
   it("serves the server's reviews, and replays them without another entry in the list", async () => {
     const { webhooks, messages, inspectorPort } = await start(0);
     expect(messages).to.include("the inspector is listening on 127.0.0.1");

@@ -33,6 +33,11 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
         store,
         port,
         getState: () => ({ plugins }),
+        async explain(request) {
+          // The simulator is large, and most servers never need it.
+          const { explainLocally } = await import("./explain-locally.ts");
+          return explainLocally(endpoints, options.cluster, request);
+        },
         async replay(path, request) {
           const id = toReviewId(path, request.uid);
           let replayed: RecordedReview | undefined;

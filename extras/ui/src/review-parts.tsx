@@ -6,11 +6,12 @@ export const resultNames = {
   error: "Error",
   changed: "Changed",
   allowed: "Allowed",
+  unchecked: "Not checked",
 } as const;
 
 /** The result as a colored symbol, with a name for screen readers. */
 export function ResultIcon({ result }: { result: keyof typeof resultNames }) {
-  const symbols = { denied: "✕", error: "!", changed: "~", allowed: "✓" };
+  const symbols = { denied: "✕", error: "!", changed: "~", allowed: "✓", unchecked: "?" };
   return (
     <span class={`icon ${result}`} role="img" aria-label={resultNames[result]}>
       {symbols[result]}

@@ -77,7 +77,7 @@ function defineType(
 
 export const types = [
   defineType("v1/configmaps", "ConfigMap", { data: { key: "value" } }),
-  defineType("v1/pods", "Pod", { spec: podSpec }, "status", "eviction", "exec"),
+  defineType("v1/pods", "Pod", { spec: podSpec }, "status", "eviction", "exec", "ephemeralcontainers", "resize"),
   // Listed again without subresources, which makes requests for the Pod itself more likely.
   defineType("v1/pods", "Pod", { spec: podSpec }),
   defineType("v1/namespaces", "Namespace", {}, "status"),
@@ -86,6 +86,7 @@ export const types = [
     "Deployment",
     { spec: { selector: { matchLabels: appLabels }, template: { metadata: { labels: appLabels }, spec: podSpec } } },
     "scale",
+    "status",
   ),
   defineType("autoscaling/v1/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: autoscalerSpec }),
   defineType("autoscaling/v2/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: autoscalerSpec }),

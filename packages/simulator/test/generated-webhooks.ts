@@ -76,7 +76,8 @@ const EXPRESSIONS = [
     '.check("delete").allowed()',
 ];
 
-export type Behavior = "allow" | "deny" | "fail" | "trace" | "set-team" | "set-tier" | "remove-team" | "add-sidecar";
+export type Behavior =
+  "allow" | "deny" | "need-team" | "fail" | "trace" | "set-team" | "set-tier" | "remove-team" | "add-sidecar";
 
 const generateWebhook = (behavior: fc.Arbitrary<Behavior>, reinvocationPolicy: fc.Arbitrary<string | undefined>) =>
   fc.record({
@@ -90,7 +91,7 @@ const generateWebhook = (behavior: fc.Arbitrary<Behavior>, reinvocationPolicy: f
     expressions: rarely(3, fc.uniqueArray(oneOf(...EXPRESSIONS), { minLength: 1, maxLength: 2 }), fc.constant([])),
   });
 
-const rejections = oneOf<Behavior[]>("deny", "fail");
+const rejections = oneOf<Behavior[]>("deny", "need-team", "need-team", "fail");
 const changes = oneOf<Behavior[]>("allow", "trace", "trace", "set-team", "set-tier", "remove-team", "add-sidecar");
 
 export const mutatingWebhook = generateWebhook(
@@ -99,21 +100,23 @@ export const mutatingWebhook = generateWebhook(
 );
 export const validatingWebhook = generateWebhook(rarely(6, rejections, fc.constant<Behavior>("allow")), none);
 
+export function isDenied(behavior: Behavior, { object }: AdmissionRequest): boolean {
+  return behavior === "deny" || (behavior === "need-team" && object?.metadata?.labels?.["team"] !== "a");
+}
+
 /**
  * Returns the patch of a webhook. `trace` appends the webhook's name to an annotation in each call, and the other
- * behaviors are idempotent. On the `scale` subresource, all mutating behaviors increment the replicas instead.
+ * behaviors are idempotent. On the `scale` subresource, it increments the replicas instead.
  */
 export function getPatch(
   name: string,
   behavior: Behavior,
   { object, subResource }: AdmissionRequest,
 ): PatchOperation[] {
-  if (object?.metadata === undefined || ["allow", "deny", "fail"].includes(behavior)) return [];
+  if (object?.metadata === undefined || ["allow", "deny", "need-team", "fail"].includes(behavior)) return [];
   const set = (path: string, value: unknown) => [{ op: "add", path, value }] as PatchOperation[];
   const spec = object["spec"] as { replicas: number; containers?: { name: string }[] } | undefined;
-  // Don't patch the metadata of these subresources, because the API server would discard the change.
-  if (subResource === "scale") return set("/spec/replicas", (spec?.replicas ?? 0) + 1);
-  if (subResource === "status") return [];
+  if (subResource === "scale" && behavior === "trace") return set("/spec/replicas", (spec?.replicas ?? 0) + 1);
   const { labels: { team, ...labels } = {}, annotations = {} } = object.metadata;
   switch (behavior) {
     case "set-team":

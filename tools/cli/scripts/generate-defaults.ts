@@ -125,4 +125,4 @@ export const POD_SPEC: Defaults = ${JSON.stringify(omit(podSpec, (path) => CONTA
 /** Default values for each kind of object, without the fields of Pod templates. */
 export const OBJECTS: Readonly<Record<string, Defaults>> = ${JSON.stringify(Object.fromEntries(objectDefaults))};
 `;
-await writeFile(join(import.meta.dirname, "../../../packages/simulator/src/review/defaults-table.ts"), text);
+await writeFile(join(import.meta.dirname, "../../../packages/simulator/src/defaults/defaults-table.ts"), text);

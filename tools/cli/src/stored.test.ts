@@ -54,6 +54,34 @@ describe("a snapshot in format 1", () => {
   });
 });
 
+describe("a snapshot in format 2", () => {
+  const folder = useConfigurationFolder();
+
+  it("is complete only for the objects that it has selected", async () => {
+    const review = async (...names: string[]) => {
+      const read = `{ keep, namespaces: ["shop"], names: ${JSON.stringify(names)} }`;
+      const plugin = PLUGIN.replace(/const reads = \{.*?\n\};/s, `const reads = { "v1/configmaps": ${read} };`);
+      await folder.write(
+        `${names.length}.mjs`,
+        plugin.replace("list(resource)", 'list(resource, { namespace: "shop" })'),
+      );
+      await folder.write(
+        "gatewright.yaml",
+        `{ cluster: {}, webhooks: { a.example.com: { plugins: [plugin: ./${names.length}.mjs] } } }`,
+      );
+      const terminal = createTestTerminal({ cwd: folder.path(), stdin: POD });
+      await runGatewright(["review", "-", "--objects", getStoredPath("format-2/snapshot.yaml")], terminal);
+      return terminal.out() + terminal.err();
+    };
+    expect(await review("settings"))
+      .to.include("v1/configmaps: [settings]")
+      .and.to.include("1 object: 1 warning");
+    expect(await review("settings", "more"))
+      .to.include("take a new one")
+      .and.to.include("1 object: 1 unknown");
+  });
+});
+
 describe("a pending first installation in format 1", () => {
   const openCluster = useStoredCluster();
 

@@ -52,8 +52,8 @@ export interface Finding extends ShownFinding {
 export interface ObjectResult {
   /** The object's kind and name, such as `Deployment web`. */
   readonly title: string;
-  readonly result: "allowed" | "changed" | "denied" | "error";
-  /** Why no policy receives the object. */
+  readonly result: "allowed" | "changed" | "denied" | "error" | "unchecked";
+  /** Why the result is `unchecked`, or why no policy receives the object. */
   readonly uncheckedReason?: string | undefined;
   /** Whether a policy matches the object, but the webhook excludes the request. */
   readonly isExcluded?: boolean;

@@ -1,6 +1,7 @@
-import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
+import { type AdmissionObject, type ClusterConnection, ClusterError } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { splitResourceKey, toApiVersion } from "../objects/api-names.ts";
+import { asKubernetesObject } from "../objects/source-object.ts";
 import { createObjectStore } from "./object-store.ts";
 import { createReads, getResourceKey, type ReadResource, withApiVersion } from "./reads.ts";
 import { isNamespaced } from "./served-resources.ts";
@@ -12,11 +13,13 @@ import { isNamespaced } from "./served-resources.ts";
  */
 export interface GivenCluster {
   readonly connection: ClusterConnection;
+  /** Whether the cluster has no other objects than the given ones. */
+  readonly isNew: boolean;
   /** Returns the stored object with the same name and namespace, in exactly this version of the resource. */
-  find(resource: string, object: KubernetesObject): KubernetesObject | undefined;
-  put(resource: string, object: KubernetesObject): void;
+  find(resource: string, object: AdmissionObject): AdmissionObject | undefined;
+  put(resource: string, object: AdmissionObject): void;
   /** Removes an object. Later reads report it as not found. */
-  remove(resource: string, object: KubernetesObject): void;
+  remove(resource: string, object: AdmissionObject): void;
   /** Returns whether all objects of a resource are given, in the whole cluster or at least in `namespace`. */
   isComplete(resource: string, namespace?: string): boolean;
   /** Declares that all objects of a resource are given. */
@@ -43,14 +46,16 @@ export function createGivenCluster(username: string, namespace: string, { isNew 
 
 class InMemoryGivenCluster implements GivenCluster {
   readonly connection: ClusterConnection;
-  readonly #isNew: boolean;
+  readonly isNew: boolean;
   /** The objects by group and resource, in the version that was given last. */
   readonly #store = createObjectStore();
   /** The same objects by API version, because an object can be given in several versions with different fields. */
   readonly #storeByVersion = createObjectStore();
   readonly #reads = createReads(
     this.#store,
-    (object, resource) => this.find(getResourceKey(resource), object) ?? withApiVersion(object, resource),
+    (object, resource) =>
+      this.#storeByVersion.get(getResourceKey(resource), object.metadata.name, object.metadata.namespace) ??
+      withApiVersion(object, resource),
   );
   readonly #completeResources = new Set<string>();
   readonly #completeNamespaces = new Set<string>();
@@ -61,31 +66,31 @@ class InMemoryGivenCluster implements GivenCluster {
   #missing = new Map<string, Set<string>>();
 
   constructor(username: string, namespace: string, isNew: boolean) {
-    this.#isNew = isNew;
+    this.isNew = isNew;
     this.connection = this.#connect(username, namespace);
   }
 
-  find(resource: string, { metadata }: KubernetesObject): KubernetesObject | undefined {
-    return this.#storeByVersion.get(resource, metadata?.name, metadata?.namespace);
+  find(resource: string, { metadata }: AdmissionObject): AdmissionObject | undefined {
+    return this.#storeByVersion.get(resource, metadata?.name, metadata?.namespace) as AdmissionObject | undefined;
   }
 
-  put(resource: string, object: KubernetesObject): void {
+  put(resource: string, object: AdmissionObject): void {
     // Skip an object that has only `generateName`, because plugins can't know its name.
     if (object.metadata?.name === undefined) return;
-    this.#store.put(toReadResource(resource).id, object);
-    this.#storeByVersion.put(resource, object);
+    this.#store.put(toReadResource(resource).id, asKubernetesObject(object));
+    this.#storeByVersion.put(resource, asKubernetesObject(object));
     this.#removed.delete(toObjectKey(resource, object.metadata.name, object.metadata.namespace));
   }
 
-  remove(resource: string, object: KubernetesObject): void {
+  remove(resource: string, object: AdmissionObject): void {
     if (object.metadata?.name === undefined) return;
-    this.#store.remove(toReadResource(resource).id, object);
-    this.#storeByVersion.remove(resource, object);
+    this.#store.remove(toReadResource(resource).id, asKubernetesObject(object));
+    this.#storeByVersion.remove(resource, asKubernetesObject(object));
     this.#removed.add(toObjectKey(resource, object.metadata.name, object.metadata.namespace));
   }
 
   isComplete(resource: string, namespace?: string): boolean {
-    if (this.#isNew || this.#isNotServed(resource) || this.#completeResources.has(resource)) return true;
+    if (this.isNew || this.#isNotServed(resource) || this.#completeResources.has(resource)) return true;
     return namespace !== undefined && this.#completeNamespaces.has(namespace);
   }
 

@@ -1,8 +1,9 @@
 import type { KubernetesObject } from "@gatewright/core";
 import type { ClusterDeleteOptions } from "@gatewright/core/cluster";
 import { isEqualData, NAME_LABEL } from "@gatewright/core/k8s";
+import { applyDefaults } from "../defaults/defaults.ts";
+import { asAdmissionObject, asKubernetesObject } from "../objects/source-object.ts";
 import { getTimestamp, MAX_GENERATE_NAME_LENGTH } from "../objects/system-metadata.ts";
-import { applyDefaults } from "../review/defaults.ts";
 import { copyJson } from "./copy-json.ts";
 import {
   alreadyExists,
@@ -209,7 +210,9 @@ function prepareForUpdate(
 function toStoredObject(sent: KubernetesObject, { apiVersion, namespaced }: FakeResource): KubernetesObject {
   // Move a Secret's `stringData` into `data`, because the API server never stores it.
   const isSecret = apiVersion === "v1" && sent.kind === "Secret";
-  const object = copyJson(isSecret ? applyDefaults({ ...sent, apiVersion }) : sent);
+  const object = copyJson(
+    isSecret ? asKubernetesObject(applyDefaults(asAdmissionObject({ ...sent, apiVersion }))) : sent,
+  );
   const metadata = { ...object.metadata };
   delete metadata.managedFields;
   if (!namespaced) delete metadata.namespace;

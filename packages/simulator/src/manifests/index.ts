@@ -1,9 +1,15 @@
 /** Turns YAML manifests into admission requests, and the results into messages with a line and a column. */
+
+export { toPointer } from "../objects/field-paths.ts";
 export { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
-export { toPointer } from "./field-paths.ts";
 export { formatYaml } from "./format-yaml.ts";
 export { type FileError, ManifestError, type Place } from "./manifest-error.ts";
 export { parseManifests } from "./parse-manifests.ts";
-export type { Changes, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
-export { type OfflineReview, reviewSubject, type SubjectReview, sortSubjects } from "./review-subject.ts";
+export type { Changes, NotReviewed, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
+export {
+  type OfflineReview,
+  type ReviewSubjectsOptions,
+  reviewSubjects,
+  type SubjectReview,
+} from "./review-subject.ts";
 export { formatPatch, isUndecided, type MessageOptions, toDiff, toMessages } from "./to-messages.ts";

@@ -48,10 +48,23 @@ export interface ObjectReview {
   readonly diff?: readonly string[];
 }
 
+/** A part of the input that another tool expands into objects. @internal */
+export interface NotReviewed {
+  /** Such as `HelmRelease shop/web`, or the folder of a chart. */
+  readonly name: string;
+  /** The cause and the remedy. */
+  readonly message: string;
+  readonly place: Place;
+  /** An object is applied, so it's a warning. A chart's folder may never be. */
+  readonly level: "warning" | "note";
+}
+
 /** The results of `gatewright review` for all files. @internal */
 export interface ReviewReport {
   readonly objects: readonly ObjectReview[];
-  /** Files and folders that were skipped, and the reasons. */
+  /** The objects that another tool creates from the input, and which therefore aren't in `objects`. */
+  readonly unchecked: readonly NotReviewed[];
+  /** Other files and folders that were skipped, and the reasons. */
   readonly notes: readonly string[];
   /** Only with `--skip`. */
   readonly skippedPlugins?: readonly string[];

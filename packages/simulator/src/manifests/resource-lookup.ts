@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "@gatewright/core";
+import type { AdmissionObject } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asString, getPath } from "../objects/unstructured.ts";
@@ -7,9 +7,11 @@ export interface ObjectResource {
   /** `apps/v1/deployments` */
   readonly resource: string;
   readonly isNamespaced: boolean;
+  /** Whether neither a CRD nor the object says if it's namespaced. */
+  readonly isGuess: boolean;
 }
 
-export type ResourceLookup = (object: KubernetesObject) => ObjectResource;
+export type ResourceLookup = (object: AdmissionObject) => ObjectResource;
 
 /**
  * Returns a function that finds the API resource of an object, such as `apps/v1/deployments`. For custom resources, the
@@ -24,17 +26,18 @@ export function createResourceLookup(objects: ClusterObjects, ruleResources: Rea
       return [`${getText("group")}/${getText("names", "kind")}`, getText("names", "plural")];
     }),
   );
-  return ({ apiVersion, kind, metadata }) => {
+  return ({ apiVersion = "", kind = "", metadata }) => {
     const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
     // Without a CRD, prefer a resource in the rules that is spelled like the kind, as with `Redis`, to a guessed
     // plural.
     const name = kind.toLowerCase();
     const plural = plurals.get(`${group}/${kind}`) ?? (ruleResources.has(name) ? name : getPlural(kind));
-    // Assume that an unknown kind is namespaced, unless it has no namespace and a name like `ClusterIssuer`.
-    const looksNamespaced = Boolean(metadata?.namespace) || !/^Cluster[A-Z]/.test(kind);
+    const isNamespaced = objects.getResource(group, plural)?.namespaced ?? (metadata?.namespace ? true : undefined);
     return {
       resource: `${apiVersion}/${plural}`,
-      isNamespaced: objects.getResource(group, plural)?.namespaced ?? looksNamespaced,
+      // Assume that an unknown kind is namespaced, unless it has a name like `ClusterIssuer` or `GatewayClass`.
+      isNamespaced: isNamespaced ?? !/^Cluster[A-Z]|.Class$/.test(kind),
+      isGuess: isNamespaced === undefined,
     };
   };
 }

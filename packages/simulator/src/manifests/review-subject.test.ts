@@ -1,22 +1,21 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { createAdmissionChain } from "../chain/admission-chain.ts";
 import { createGivenCluster } from "../cluster/given-cluster.ts";
-import { indexClusterObjects } from "../objects/cluster-objects.ts";
-import { createRequestReview } from "../review/review-request.ts";
-import { createSubjects, type Subject } from "./create-subjects.ts";
-import { reviewSubject } from "./review-subject.ts";
+import { createSubjects } from "./create-subjects.ts";
+import { reviewSubjects } from "./review-subject.ts";
 
 /** Reviews the first manifest, without any plugins. */
-function reviewFirst(manifests: object[], stored: object[] = []) {
+async function reviewFirst(manifests: object[], stored: object[] = []) {
   const [objects = [], given = []] = [manifests, stored].map((list) => list.map((object) => ({ object })));
   const cluster = createGivenCluster("gatewright", "default");
-  const [subject] = createSubjects({ objects, given, namespace: "shop" }, cluster, []);
-  const index = indexClusterObjects({ objects: given, complete: false });
-  const review = createRequestReview({ reviewers: [], interceptors: [], objects: index });
-  return reviewSubject(subject as Subject, review, cluster);
+  const subjects = createSubjects({ objects, given, namespace: "shop" }, cluster, []);
+  for await (const [, review] of reviewSubjects(subjects, { chain: createAdmissionChain([], []), cluster, given }))
+    return review;
+  throw new Error("nothing was reviewed");
 }
 
-describe("reviewSubject(subject, review, cluster)", () => {
+describe("reviewSubjects(subjects, options)", () => {
   const claim = { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name: "a" }, spec: {} };
   const annotations = { "storageclass.kubernetes.io/is-default-class": "true" };
   const defaultClass = (name: string, creationTimestamp?: string) => ({

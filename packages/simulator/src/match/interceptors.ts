@@ -83,6 +83,15 @@ export function parseInterceptors(objects: readonly SourceObject[]): Interceptor
     );
 }
 
+/** Parses the webhooks of configurations that have no file. */
+export function parseWebhooks(configurations: readonly object[]): Interceptor[] {
+  return parseInterceptors(configurations.map((object) => ({ object })));
+}
+
+export function getPhase({ kind }: Interceptor): "mutate" | "validate" {
+  return kind === "MutatingWebhookConfiguration" ? "mutate" : "validate";
+}
+
 /** Returns the interceptors that one object declares. */
 function parseObject(sourceObject: SourceObject): Interceptor[] {
   const { object } = sourceObject;

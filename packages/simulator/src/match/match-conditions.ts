@@ -7,7 +7,8 @@ import { listObjectLabels, OBJECT_LABELS_CONDITION } from "./object-labels.ts";
 /**
  * Data that can be different in a cluster. A match condition that depends on such data evaluates to `maybe`.
  * - `object`: all fields of the objects except their name, namespace and labels
- * - `missing-fields`: fields that the request does not have, because the API server could add them
+ * - `missing-fields`: fields that the objects don't have, because the API server could add them. It adds no labels or
+ *   annotations
  * - `kind`: the kind of the request
  * - `rbac`: the permissions of users. Otherwise, only the group `system:masters` has permissions
  * @internal
@@ -35,6 +36,11 @@ const KNOWN_OBJECT_READS =
 const ALL_OBJECT_READS = /\b(?:object|oldObject)\b/g;
 /** Matches the variables that hold objects, but not fields of the same name, such as `object.spec.params`. */
 const OBJECT_VARIABLE = /(?<!\.\??)\b(?:object|oldObject|namespaceObject|params|variables)\b/;
+/** Matches a read of the new object's labels, or of a key in its annotations. */
+const METADATA_READ = /^object\b[^(]*\.metadata\.(?:labels\b|annotations[.[])/;
+/** Matches a read of a field that an offline request has exactly if the real one has it. */
+const REQUEST_READ =
+  /^(?:request\.(?:name|namespace|subResource|requestSubResource)|(?:object|oldObject)\.metadata)\.?$/;
 const STRING_LITERALS = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g;
 
 const environment = new Environment({
@@ -118,12 +124,21 @@ function evaluate(
     const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
     // Parse the fixed message of cel-js, because its error has a code but no field with the missing key.
     const missingKey = /^No such key: (.+)/.exec(message)?.[1];
-    if (missingKey === undefined || unknownData.includes("missing-fields")) {
+    if (missingKey === undefined || (unknownData.includes("missing-fields") && !failsInCluster(expression, error))) {
       return toMaybe(`cannot be evaluated without a cluster: ${message}`);
     }
     const reason = `expression '${expression}' resulted in error: no such key: ${missingKey}`;
     return { answer: "error", reason, missingKey };
   }
+}
+
+/** Returns whether a read has failed for a key that the cluster's request lacks too. */
+function failsInCluster(expression: string, error: unknown): boolean {
+  const { start = 0, end = 0 } = (error as { node?: { start: number; end: number } }).node ?? {};
+  // `kubectl apply` adds the map of annotations, so that counts as missing only if a key in it is read.
+  const path = expression.slice(start, end) + (/^(?:\[|\.\w+\b(?![()]))/.test(expression.slice(end)) ? "." : "");
+  const read = path.replaceAll(/\[["'](\w+)["']\]/g, ".$1");
+  return METADATA_READ.test(read) || REQUEST_READ.test(read);
 }
 
 /** Returns whether an expression reads objects, or fields of objects, that only a cluster has. */

@@ -1,9 +1,16 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { type AnyRule, getAttributes, isExempt, matchesLabels, matchesRule, NAME_LABEL } from "@gatewright/core/k8s";
+import {
+  type AnyRule,
+  getAttributes,
+  isExempt,
+  matchesLabels,
+  matchesResource,
+  matchesRule,
+  NAME_LABEL,
+} from "@gatewright/core/k8s";
 import { toApiVersion } from "../objects/api-names.ts";
-import type { ClusterObjects } from "../objects/cluster-objects.ts";
+import { type ClusterObjects, listEquivalentVersions } from "../objects/cluster-objects.ts";
 import { formatSelector, type LabelMap, type Selector } from "../objects/label-selector.ts";
-import { type Convert, convertToVersionOf } from "./convert-objects.ts";
 import type { Interceptor } from "./interceptors.ts";
 import { evaluateMatchConditions, type UnknownData } from "./match-conditions.ts";
 
@@ -44,8 +51,8 @@ export type Match =
  *
  * @param objects - for the labels of the namespace, and the versions of the resource
  * @param unknownData - the data that can be different in a cluster
- * @param conversion - converts the objects for a webhook of another version. By default, only `apiVersion` changes
- * @throws Error if the conversion fails
+ * @param convert - gives the objects the fields of the version that the rules select, or returns undefined if it can't.
+ *   By default, only `apiVersion` changes
  * @internal
  */
 export function matchRequest(
@@ -53,7 +60,7 @@ export function matchRequest(
   original: AdmissionRequest,
   objects: ClusterObjects,
   unknownData: readonly UnknownData[] = [],
-  conversion?: Convert,
+  convert = (matched: AdmissionRequest): AdmissionRequest | undefined => matched,
 ): Match {
   // Check the rules first, because they are cheap and exclude most requests.
   const matched = isExempt(original.resource) ? undefined : matchRules(interceptor, original, objects);
@@ -75,20 +82,15 @@ export function matchRequest(
     const reason = `the objectSelector "${selector}" excludes the labels of the object`;
     return { answer: "no", field: "objectSelector", reason };
   }
-  const request =
-    matched === original
-      ? original
-      : {
-          ...matched,
-          object: convertToVersionOf(matched.object, original.object, conversion, interceptor),
-          oldObject: convertToVersionOf(matched.oldObject, original.oldObject, conversion, interceptor),
-        };
+  const converted = convert(matched);
+  const request = converted ?? matched;
+  const unknown = converted === undefined ? [...unknownData, "object" as const] : unknownData;
   // CEL gets the converted kind and objects, but the resource of the original request. Without conditions, skip the
   // call, because it would make the playground load the CEL library.
   const conditions =
     interceptor.matchConditions.length === 0
       ? ({ answer: "yes" } as const)
-      : evaluateMatchConditions(interceptor.matchConditions, { ...request, resource: original.resource }, unknownData);
+      : evaluateMatchConditions(interceptor.matchConditions, { ...request, resource: original.resource }, unknown);
   if (conditions.answer === "no") {
     return { answer: "no", field: "matchConditions", reason: conditions.reason, excludedBy: conditions.excludedBy };
   }
@@ -146,8 +148,9 @@ export function matchRules(
   const { group, resource } = attributes;
   const otherGroup = resource === "events" ? OTHER_EVENT_GROUP[group] : undefined;
   for (const rule of rules) {
+    if (!matchesResource(rule.resources, resource, request.subResource ?? "")) continue;
     // Assume that an unknown custom resource serves the versions that the rule names.
-    const { versions = rule.apiVersions } = objects.getResource(group, resource) ?? {};
+    const versions = listEquivalentVersions(objects, attributes) ?? rule.apiVersions;
     const equivalents = versions.map((version) => ({ group, version }));
     if (otherGroup !== undefined) equivalents.push({ group: otherGroup, version: "v1" });
     const selected = equivalents.find((equivalent) => matchesRule(rule, { ...attributes, ...equivalent }));

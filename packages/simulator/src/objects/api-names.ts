@@ -11,3 +11,8 @@ export function splitResourceKey(key: string): { group: string; version: string;
   const [resource = "", version = "", group = ""] = key.split("/").toReversed();
   return { group, version, resource };
 }
+
+/** Returns the version in an `apiVersion`, such as `v1` in `apps/v1`. */
+export function getVersion(apiVersion: string): string {
+  return apiVersion.slice(apiVersion.indexOf("/") + 1);
+}

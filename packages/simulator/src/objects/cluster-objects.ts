@@ -5,6 +5,7 @@ import type { SourceObject } from "./source-object.ts";
 import { asArray, asObject, asString, asStringMap, getPath } from "./unstructured.ts";
 
 const BUILTIN_PLURALS = new Set(builtinResources.map(({ resource }) => resource));
+const BUILTIN_RESOURCES = indexResources(builtinResources);
 
 /** An object of the cluster, identified by its name. @internal */
 export interface NamedObject {
@@ -30,6 +31,8 @@ export interface ClusterObjects {
   readonly resources: readonly ServedResource[];
   /** Returns a resource. Undefined if the resource does not exist, or is an unknown custom resource. */
   getResource(group: string, resource: string): ServedResource | undefined;
+  /** Returns the CustomResourceDefinition of a resource. */
+  getDefinition(resource: { readonly group: string; readonly resource: string }): NamedObject["object"] | undefined;
 }
 
 /**
@@ -40,9 +43,12 @@ export interface ClusterObjects {
 export function indexClusterObjects({
   objects,
   complete,
+  resources: discovered,
 }: {
   readonly objects: readonly SourceObject[];
   readonly complete: boolean;
+  /** @default the built-in resources, and those of the CRDs in `objects` */
+  readonly resources?: readonly ServedResource[];
 }): ClusterObjects {
   const named = objects.flatMap((sourceObject): NamedObject[] => {
     const object = asObject(sourceObject.object);
@@ -57,8 +63,8 @@ export function indexClusterObjects({
   const list = (kind: string) => byKind.get(kind) ?? [];
   const get = (kind: string, namespace: string, name: string) => byName.get(toObjectKey(kind, namespace, name));
   const custom = toServedResources(list("CustomResourceDefinition"));
-  const resources = [...custom, ...builtinResources];
-  const served = new Map(resources.map((resource) => [`${resource.group}/${resource.resource}`, resource]));
+  const resources = discovered ?? [...custom, ...builtinResources];
+  const [served, builtin] = discovered ? [indexResources(discovered)] : [indexResources(custom), BUILTIN_RESOURCES];
   return {
     complete,
     get,
@@ -68,8 +74,28 @@ export function indexClusterObjects({
       const namespace = get("Namespace", "", name)?.object;
       return { ...asStringMap(getPath(namespace, "metadata", "labels")), [NAME_LABEL]: name };
     },
-    getResource: (group, resource) => served.get(`${group}/${resource}`),
+    getResource: (group, resource) => builtin?.get(`${group}/${resource}`) ?? served.get(`${group}/${resource}`),
+    getDefinition: ({ group, resource }) => get("CustomResourceDefinition", "", `${resource}.${group}`)?.object,
   };
+}
+
+/**
+ * Returns the versions that a webhook can get a resource in. They include those that its CRD no longer serves.
+ * @internal
+ */
+export function listEquivalentVersions(
+  objects: ClusterObjects,
+  attributes: { readonly group: string; readonly resource: string },
+): readonly string[] | undefined {
+  const definition = objects.getDefinition(attributes);
+  if (definition === undefined) return objects.getResource(attributes.group, attributes.resource)?.versions;
+  return asArray(getPath(definition, "spec", "versions")).flatMap(
+    (version) => asString(getPath(version, "name")) ?? [],
+  );
+}
+
+function indexResources(resources: readonly ServedResource[]): ReadonlyMap<string, ServedResource> {
+  return new Map(resources.map((resource) => [`${resource.group}/${resource.resource}`, resource]));
 }
 
 function toObjectKey(kind: string, namespace: string, name: string): string {

@@ -286,9 +286,10 @@ describe("admit(webhooks, request) with defaulting and validation", () => {
   });
 
   const issues: [string, Change][] = [
-    ["metadata.labels.size must be a string, not 1", ({ metadata }) => (metadata.labels = { size: 1 })],
+    ["metadata.labels.size must be a string, not a number", ({ metadata }) => (metadata.labels = { size: 1 })],
     ["metadata.annotations.done must be a string", ({ metadata }) => (metadata.annotations = { done: true })],
-    ["env.0.value must be a string", ({ spec }) => (spec.containers[0].env = [{ name: "PORT", value: 80 }])],
+    ["spec.priority must be a number, not a string", ({ spec }) => (spec.priority = "1")],
+    ["env[0].value must be a string", ({ spec }) => (spec.containers[0].env = [{ name: "PORT", value: 80 }])],
     ["cannot change metadata.namespace", ({ metadata }) => (metadata.namespace = "other")],
     ["cannot change kind", (object) => (object.kind = "Secret")],
     ['the value "a@b" of the label owner', ({ metadata }) => (metadata.labels = { owner: "a@b" })],

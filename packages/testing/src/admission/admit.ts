@@ -12,13 +12,11 @@ import type {
 import { isPlugin } from "@gatewright/core/config";
 import { isCustomGroup, NAME_LABEL } from "@gatewright/core/k8s";
 import { createPipeline, type Pipeline } from "@gatewright/core/review";
-import type { Dispatch, SkippedInterceptor } from "@gatewright/simulator";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { findDefinition, withDefaults } from "./defaults.ts";
 import { replayChange } from "./replay-change.ts";
 import { type AdmissionRecord, getRejection, toAdmissionRecord } from "./result.ts";
-import { getPhase, sendRequest, type WebhookResult } from "./send-request.ts";
-import { findValidationError } from "./validation-errors.ts";
+import { sendRequest, type WebhookResult } from "./send-request.ts";
 
 /** Name of the webhook in which `admit` runs a plugin that has no webhook. */
 export const PLUGINS_WEBHOOK = "plugins.gatewright.dev";
@@ -38,7 +36,8 @@ export interface SkippedWebhook {
 /** The result of an admission request in a test: whether the request was allowed, and the object after mutation. */
 export interface AdmissionResult extends AdmissionRecord {
   readonly allowed: boolean;
-  /** The mutated object, without defaults or other fields that the API server adds. Null on DELETE. */
+  /** The mutated object, without defaults or other fields that the API server adds, and without the changes that a
+   * subresource doesn't keep. Null on DELETE. */
   readonly object: AdmissionObject | null;
   /** Why the request was rejected, including the `message` that the user sees. Undefined if it was allowed. */
   readonly status: AdmissionStatus | undefined;
@@ -183,6 +182,8 @@ export interface Trace {
   /** The object after the mutating webhooks, with its default values. */
   readonly mutated: AdmissionObject | null;
   readonly responses: readonly WebhookResult[];
+  /** The JSON pointers of the mutations that the request's subresource doesn't keep. */
+  readonly discarded: readonly string[];
 }
 
 interface TraceOptions extends Omit<AdmitOptions, "cluster"> {
@@ -198,54 +199,25 @@ export async function traceRequest(
   request: AdmissionRequest,
   { namespaceLabels, conversions, definition, sent = withDefaults(request, definition) }: TraceOptions,
 ): Promise<Trace> {
-  const mutation = await sendRequest(pipeline, "mutate", sent, namespaceLabels, conversions);
-  const mutated = mutation.object;
-  const lastMutation = mutation.responses.at(-1);
-  const isRejected = mutation.conditionError !== undefined || lastMutation?.effect === "rejected";
-  const validationError = isRejected ? lastMutation?.validationError : findValidationError(sent, mutated);
-  const phases = [mutation];
-  if (!isRejected && validationError === undefined) {
-    const validated = { ...sent, object: mutated };
-    phases.push(await sendRequest(pipeline, "validate", validated, namespaceLabels, conversions, definition));
-  }
-  const responses = phases.flatMap((phase) => phase.responses);
-  const conditionError = phases.at(-1)?.conditionError;
+  const admission = await sendRequest(pipeline, sent, { namespaceLabels, conversions, definition });
+  const { verdict, rejection, responses, skipped, discarded, object: mutated } = admission;
 
   // kube-apiserver returns the rejection that arrives first. To be deterministic, prefer a denial to an error.
   const denial = responses.find(({ response }) => response?.allowed === false);
-  const rejection = (denial ? [denial] : responses).map(getRejection).find((candidate) => candidate !== undefined);
-  const status = conditionError === undefined ? (validationError ?? rejection) : toForbidden(request, conditionError);
+  const status = rejection ?? (denial ? [denial] : responses).map(getRejection).find(Boolean);
 
-  const skipped = phases.flatMap((phase) => phase.skipped).map(toSkippedWebhook);
-  const object = replayMutations(request, sent, mutation);
-  const deniedBy = denial?.endpoint.name;
-  const result = { allowed: status === undefined, object, status, deniedBy, skipped, ...toAdmissionRecord(responses) };
-  return { result, sent, mutated, responses };
-}
-
-function toSkippedWebhook({ interceptor, field, reason, excludedBy }: SkippedInterceptor): SkippedWebhook {
-  return { webhook: interceptor.name, phase: getPhase(interceptor), field, reason, excludedBy };
-}
-
-/** Returns the object of `request` with the changes of the mutating webhooks, but without the defaults of `sent`. */
-function replayMutations(
-  request: AdmissionRequest,
-  sent: AdmissionRequest,
-  mutation: Dispatch<WebhookResult>,
-): AdmissionObject | null {
   // Replay a custom resource's changes as one step, because webhooks may have received different versions of it. That's
   // safe because the API server adds nothing to it between calls.
-  const changes = isCustomGroup(request.resource.group)
-    ? [{ before: sent.object, after: mutation.object }]
-    : mutation.responses.filter(({ effect }) => effect !== "rejected");
-  return changes.reduce(
+  const changes =
+    isCustomGroup(request.resource.group) || discarded.length > 0
+      ? [{ before: sent.object, after: mutated }]
+      : responses.filter(({ isRejection }) => !isRejection);
+  // Leave out the defaults of `sent`.
+  const object = changes.reduce(
     (written, { before, after }) => replayChange(written, before, after) as AdmissionObject | null,
     request.object,
   );
-}
-
-/** Builds the same status as `apierrors.NewForbidden`. */
-function toForbidden({ resource: { group, resource }, name }: AdmissionRequest, reason: string): AdmissionStatus {
-  const subject = [group ? `${resource}.${group}` : resource, name && `"${name}"`].filter(Boolean).join(" ");
-  return { status: "Failure", reason: "Forbidden", code: 403, message: `${subject} is forbidden: ${reason}` };
+  const deniedBy = denial?.endpoint.name;
+  const result = { allowed: verdict === "allowed", object, status, deniedBy, skipped, ...toAdmissionRecord(responses) };
+  return { result, sent, mutated, responses, discarded };
 }

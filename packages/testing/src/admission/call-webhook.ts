@@ -1,5 +1,4 @@
-import { randomUUID } from "node:crypto";
-import type { AdmissionRequest, AdmissionResponse, PluginError, WebhookEndpoint } from "@gatewright/core";
+import type { AdmissionResponse, PluginError, WebhookEndpoint } from "@gatewright/core";
 import {
   decodeReview,
   encodeReview,
@@ -7,7 +6,10 @@ import {
   type Reviewer,
   toAdmissionResponse,
 } from "@gatewright/core/review";
+import type { WebhookCall as SimulatedCall } from "@gatewright/simulator";
 import type { JsonPatchOperation } from "./json.ts";
+
+const API_VERSION = "admission.k8s.io/v1";
 
 /** The result of one webhook call, as the API server sees it. */
 export interface WebhookCall {
@@ -24,22 +26,29 @@ export interface WebhookCall {
 }
 
 /**
- * Sends an admission request to a webhook without a network, but through the same code as in a real server.
+ * Returns a reviewer that gets each request through the same code as in a real server, but without a network.
  *
- * @throws BadRequestError if a server would not accept the request
+ * @throws BadRequestError from `review`, if a server would not accept the request
  */
-export async function callWebhook({ endpoint, review }: Reviewer, original: AdmissionRequest): Promise<WebhookCall> {
-  // The API server creates a new uid for each call: `uuid.NewUUID()` in apiserver/pkg/admission/plugin/webhook/request.
-  const sent = { ...original, uid: randomUUID() };
-  const envelope = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: sent };
-  const { apiVersion, request, ...decoded } = decodeReview([Buffer.from(JSON.stringify(envelope))]);
-  const timeoutMs = endpoint.timeoutSeconds * 1_000;
-  const outcome = await review(request, { timeoutMs, ...decoded });
-  const call = { endpoint, patch: [], errors: outcome.errors, errorText: "", reinvocation: false };
+export function withDecoding(reviewer: Reviewer): Reviewer {
+  const { endpoint, review } = reviewer;
+  return {
+    ...reviewer,
+    review(sent) {
+      const envelope = { apiVersion: API_VERSION, kind: "AdmissionReview", request: sent };
+      const { request, ...decoded } = decodeReview([Buffer.from(JSON.stringify(envelope))]);
+      return review(request, { timeoutMs: endpoint.timeoutSeconds * 1_000, ...decoded });
+    },
+  };
+}
+
+/** Encodes the outcome of a call as a server does, and decodes it as the API server does. */
+export function toWebhookCall({ endpoint, request, outcome, isReinvocation }: SimulatedCall): WebhookCall {
+  const call = { endpoint, patch: [], errors: outcome.errors, errorText: "", reinvocation: isReinvocation };
   if (outcome.kind === "error") {
     return { ...call, response: undefined, errorText: formatPluginErrors(request, outcome) };
   }
-  const payload = encodeReview(apiVersion, toAdmissionResponse(request, outcome));
+  const payload = encodeReview(API_VERSION, toAdmissionResponse(request, outcome));
   const { response } = JSON.parse(payload) as { response: AdmissionResponse };
   const patch = Buffer.from(response.patch ?? "", "base64").toString();
   return { ...call, response, patch: JSON.parse(patch || "[]") as JsonPatchOperation[] };

@@ -18,10 +18,9 @@ export function withSchemaDefaults(
   return mapObjects(request, (object) => applySchemaDefaults(object, schema));
 }
 
-function mapObjects(request: AdmissionRequest, map: (object: KubernetesObject) => KubernetesObject): AdmissionRequest {
-  const apply = (object: AdmissionObject | null) =>
-    object && (map(object as unknown as KubernetesObject) as unknown as AdmissionObject);
-  return { ...request, object: apply(request.object), oldObject: apply(request.oldObject) };
+function mapObjects(request: AdmissionRequest, map: (object: AdmissionObject) => AdmissionObject): AdmissionRequest {
+  const { object, oldObject } = request;
+  return { ...request, object: object && map(object), oldObject: oldObject && map(oldObject) };
 }
 
 /** Returns the CustomResourceDefinition of a request's resource, if the cluster has it. */

@@ -1,32 +1,23 @@
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  AdmissionStatus,
-  Conversion,
-  KubernetesObject,
-} from "@gatewright/core";
-import { applyPatch } from "@gatewright/core/k8s";
-import type { Pipeline, Reviewer } from "@gatewright/core/review";
+import type { AdmissionObject, AdmissionRequest, Conversion, KubernetesObject } from "@gatewright/core";
+import type { Pipeline } from "@gatewright/core/review";
 import { webhookConfigurations } from "@gatewright/kubernetes/registration";
-import {
-  type Dispatch,
-  dispatchRequest,
-  type Interceptor,
-  type Invocation,
-  indexClusterObjects,
-  parseInterceptors,
-  type WebhookResponse,
-} from "@gatewright/simulator";
-import { callWebhook, type WebhookCall } from "./call-webhook.ts";
-import { getRejection } from "./result.ts";
-import { findValidationError } from "./validation-errors.ts";
+import { type Admission, type AdmissionChain, createAdmissionChain, indexClusterObjects } from "@gatewright/simulator";
+import { toWebhookCall, type WebhookCall, withDecoding } from "./call-webhook.ts";
 
 /** A webhook call, with the object before and after the webhook's patch. */
-export interface WebhookResult extends WebhookCall, WebhookResponse {
+export interface WebhookResult extends WebhookCall {
   readonly before: AdmissionObject | null;
   readonly after: AdmissionObject | null;
-  /** The error of the API server, if it cannot decode `after`. */
-  readonly validationError: AdmissionStatus | undefined;
+  readonly isRejection: boolean;
+}
+
+export interface SendOptions {
+  readonly namespaceLabels?: Readonly<Record<string, string>> | undefined;
+  readonly conversions?: readonly Conversion[] | undefined;
+  /** The CustomResourceDefinition of the request's resource, for its versions and subresources. */
+  readonly definition?: KubernetesObject | undefined;
+  /** @default false */
+  readonly onlyMutates?: boolean;
 }
 
 /** Returns the server's namespace, which its webhooks exclude. */
@@ -36,72 +27,49 @@ export function getOwnNamespace({ namespace }: Pipeline): string {
   return namespace === undefined || namespace === "default" ? "gatewright-system" : namespace;
 }
 
-const interceptorCache = new WeakMap<Pipeline, Interceptor[]>();
+const chains = new WeakMap<Pipeline, AdmissionChain>();
 
-/** Returns the webhooks that a server with this pipeline would register, with their default exclusions. */
-function listInterceptors(pipeline: Pipeline): Interceptor[] {
-  const interceptors = interceptorCache.get(pipeline) ?? createInterceptors(pipeline);
-  interceptorCache.set(pipeline, interceptors);
-  return interceptors;
-}
-
-function createInterceptors(pipeline: Pipeline): Interceptor[] {
+/** Creates the chain of the webhooks that a server with this pipeline would register, with their default exclusions. */
+function createChain(pipeline: Pipeline): AdmissionChain {
   const service = { name: "gatewright", namespace: getOwnNamespace(pipeline) };
-  const endpoints = [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint);
-  const configurations = webhookConfigurations(endpoints, { ...service, clientConfig: { service } });
-  return parseInterceptors(configurations.map((object) => ({ object })));
-}
-
-export function getPhase({ kind }: Interceptor): "mutate" | "validate" {
-  return kind === "MutatingWebhookConfiguration" ? "mutate" : "validate";
+  const reviewers = [...pipeline.reviewers.values()].map(withDecoding);
+  const endpoints = reviewers.map(({ endpoint }) => endpoint);
+  return createAdmissionChain(webhookConfigurations(endpoints, { ...service, clientConfig: { service } }), reviewers);
 }
 
 /**
- * Sends a request with default values to the webhooks of one phase that the API server would call.
+ * Sends a request with default values to the webhooks that the API server would call.
  *
- * @param definition - the CustomResourceDefinition, which says whether only a subresource can change the status
- * @throws Error if only a cluster can evaluate a match condition
+ * @throws Error if only a cluster can evaluate a match condition, or if a conversion fails
  */
-export function sendRequest(
+export async function sendRequest(
   pipeline: Pipeline,
-  phase: "mutate" | "validate",
   request: AdmissionRequest,
-  namespaceLabels: Readonly<Record<string, string>> = {},
-  conversions: readonly Conversion[] = [],
-  definition?: KubernetesObject,
-): Promise<Dispatch<WebhookResult>> {
+  { namespaceLabels = {}, conversions, definition, onlyMutates = false }: SendOptions,
+): Promise<Admission & { readonly responses: readonly WebhookResult[] }> {
+  const chain = chains.get(pipeline) ?? createChain(pipeline);
+  chains.set(pipeline, chain);
   const namespace = { kind: "Namespace", metadata: { name: request.namespace, labels: namespaceLabels } };
-  const objects = [namespace, ...(definition ? [definition] : [])].map((object) => ({ object }));
-  return dispatchRequest(request, {
-    interceptors: listInterceptors(pipeline).filter((interceptor) => getPhase(interceptor) === phase),
-    hasDefaults: true,
+  const objects = indexClusterObjects({ objects: [{ object: namespace }, { object: definition }], complete: true });
+  const admission = await chain(request, {
+    objects,
     conversions,
-    objects: indexClusterObjects({ objects, complete: true }),
-    call: (invocation) => invokeWebhook(pipeline, invocation),
+    onlyMutates,
+    assumesSameFields: true,
+    validates: true,
   });
-}
-
-/** Calls a webhook that matches a request, and applies its patch. */
-async function invokeWebhook(
-  pipeline: Pipeline,
-  { interceptor, match, request: sent, isReinvocation }: Invocation,
-): Promise<WebhookResult> {
-  if (match.answer === "maybe") {
+  const { calls, unchecked } = admission;
+  const uncertain = calls.find(({ uncertainty }) => uncertainty !== undefined);
+  if (uncertain !== undefined) {
     throw new Error(
-      `cannot tell whether the webhook ${interceptor.name} gets the request: ${match.reason}. ` +
+      `cannot tell whether the webhook ${uncertain.endpoint.name} gets the request: ${uncertain.uncertainty}. ` +
         "Remove this condition in the test, or use @gatewright/testing/control-plane",
     );
   }
-  const reviewer = [...pipeline.reviewers.values()].find(
-    ({ endpoint }) => endpoint.name === interceptor.name && endpoint.phase === getPhase(interceptor),
-  ) as Reviewer;
-  const call = { ...(await callWebhook(reviewer, sent)), reinvocation: isReinvocation };
-  const patch = call.patch as Exclude<WebhookResponse["effect"], string>;
-  const before = sent.object;
-  const after = patch.length === 0 ? before : (applyPatch(before, patch) as unknown as AdmissionObject);
-  // Keep only decoding errors: the API server decodes each webhook's result, but validates only the last one.
-  const issue = findValidationError(sent, after);
-  const validationError = issue?.reason === "InternalError" ? issue : undefined;
-  const isRejected = getRejection(call) !== undefined || validationError !== undefined;
-  return { ...call, before, after, validationError, effect: isRejected ? "rejected" : patch };
+  if (unchecked[0] !== undefined) throw new Error(unchecked[0].message);
+  const responses = calls.map((call) => {
+    const { request: sent, patched: after, isRejection } = call;
+    return { ...toWebhookCall(call), before: sent.object, after, isRejection };
+  });
+  return { ...admission, responses };
 }

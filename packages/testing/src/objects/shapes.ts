@@ -1,4 +1,4 @@
-import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
+import type { AdmissionObject } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
 import { applyDefaults, getShapes as getSimulatorShapes, type Shape } from "@gatewright/simulator";
 import type { Fields, Path } from "./changes.ts";
@@ -87,7 +87,7 @@ export function toDefaulted(object: AdmissionObject): AdmissionObject {
   const json = JSON.stringify(object);
   const cached = cache.get(json);
   if (cached !== undefined) return cached;
-  const defaulted = applyDefaults(JSON.parse(json) as KubernetesObject) as unknown as AdmissionObject;
+  const defaulted = applyDefaults(JSON.parse(json) as AdmissionObject);
   if (cache.size === MAX_CACHE_SIZE) cache.clear();
   cache.set(json, defaulted);
   return defaulted;

@@ -186,6 +186,40 @@ describe("PluginTester with an injector", () => {
   });
 });
 
+describe("PluginTester with a mutator for a subresource", () => {
+  const annotate: Handle = ({ object }) => void (object.metadata.annotations = { debugged: "true" });
+  const label: Handle = ({ object }) => void (object.metadata.labels = { team: "a" });
+  const runFor = (resource: string, subResource: string, object: object, handle: Handle) => {
+    const plugin = definePlugin({
+      name: "rule",
+      mutate: { on: { [`${resource}/${subResource}`]: ["UPDATE"] }, handle },
+    } as never);
+    const request = updates(object as never, object as never, { resource, subResource });
+    return run(plugin, { patches: [{ request, object() {} }] });
+  };
+  const deployment = { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "a" }, spec: {} };
+  const disk = { apiVersion: "example.com/v1", kind: "Disk", metadata: { name: "a" } };
+
+  for (const [resource, subResource, object, handle] of [
+    ["v1/pods", "ephemeralcontainers", pod("a"), annotate],
+    ["v1/pods", "resize", pod("a"), annotate],
+    ["apps/v1/deployments", "scale", deployment, annotate],
+    ["apps/v1/deployments", "status", deployment, label],
+    ["example.com/v1/disks", "status", disk, annotate],
+  ] as const) {
+    it(`fails for a change that ${resource}/${subResource} discards`, async () => {
+      const { failures } = await runFor(resource, subResource, object, handle);
+      expect(failures)
+        .to.match(/changed \/metadata\/\w+, but the API server discards that/)
+        .and.not.to.include("idempotent");
+    });
+  }
+
+  it("doesn't report a change that the subresource keeps", async () => {
+    expect((await runFor("v1/pods", "status", pod("a"), annotate)).failures).not.to.include("discards");
+  });
+});
+
 describe("PluginTester with a custom resource", () => {
   const disk = (size: number) => ({
     apiVersion: "example.com/v1",

@@ -3,7 +3,7 @@ import { createGoLookup, type GoField } from "./go-fields.ts";
 import { getReferencedName, isStableVersion, type Schema, type ServedApi } from "./openapi.ts";
 import { parseTypeName } from "./schema-files.ts";
 
-export const SHAPES_FILE = join(import.meta.dirname, "../../../../packages/simulator/src/review/shapes-table.ts");
+export const SHAPES_FILE = join(import.meta.dirname, "../../../../packages/simulator/src/defaults/shapes-table.ts");
 
 /** If several modules have a type of the same name, these modules keep the short name. */
 const PREFERRED_MODULES = new Set(["core/v1", "meta/v1", "autoscaling/v2", "rbac/v1"]);

@@ -26,6 +26,8 @@ interface Listing {
   readonly kustomizations: readonly string[];
   /** The folders of kustomizations that another one uses. */
   readonly bases: readonly string[];
+  /** The folders of Helm charts, which are skipped. */
+  readonly charts: readonly string[];
   readonly notes: readonly Note[];
   /** Whether the path is a pipe, as in `<(helm template .)`. */
   readonly isPipe: boolean;
@@ -55,7 +57,8 @@ export async function listManifests(
   const stats = await stat(root).catch((error) =>
     fail(`cannot be read: ${describeFileError(error)}`, error.code === "ENOENT" ? NoManifestsError : CommandError),
   );
-  if (!stats.isDirectory()) return { files: [root], kustomizations: [], bases: [], notes: [], isPipe: stats.isFIFO() };
+  if (!stats.isDirectory())
+    return { files: [root], kustomizations: [], bases: [], charts: [], notes: [], isPipe: stats.isFIFO() };
   const found = await listFiles(root);
   const allFiles = found
     .filter((file) => isManifest(basename(file)))
@@ -93,9 +96,9 @@ export async function listManifests(
       .filter(({ folder, isComponent }) => folder === root || !(referencedPaths.has(folder) || isComponent))
       .map(({ file }) => file),
     bases: kustomizationFolders.filter((folder) => referencedPaths.has(folder)),
+    charts: outermostCharts,
     notes: [
       ...summarize([...hiddenFolders], "is a hidden folder"),
-      ...summarize(outermostCharts, "is a Helm chart: review the output of helm template"),
       ...summarize(unused, "is not used by any kustomization"),
       ...summarize(files.filter(isTestExpectation), "is the expected result of a test"),
     ],

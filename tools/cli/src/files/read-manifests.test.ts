@@ -114,11 +114,10 @@ describe("readManifests(terminal, paths, options)", () => {
     await write({ "k8s/chart/templates/a.yaml": "apiVersion: {{ .Values.a }}-b" });
     await write({ "k8s/tsconfig.json": "{ [ // a comment" });
     await write({ "k8s/00-assert.yaml": "kind: A", "k8s/00-errors.yaml": "kind: A" });
-    const { objects, notes, errors } = await read(["k8s"]);
-    expect([objects, errors]).to.deep.equal([["k8s/a.yaml A"], []]);
+    const { objects, charts, notes, errors } = await read(["k8s"]);
+    expect([objects, charts, errors]).to.deep.equal([["k8s/a.yaml A"], ["k8s/chart"], []]);
     expect(notes).to.have.members([
       "k8s/.old is a hidden folder",
-      "k8s/chart is a Helm chart: review the output of helm template",
       "k8s/tsconfig.json is not a Kubernetes object",
       "k8s/00-assert.yaml is the expected result of a test (and 1 more)",
     ]);

@@ -18,16 +18,21 @@ describe("explainMatch(connection, configurations, request)", () => {
         { name: "b", rules, namespaceSelector: { matchLabels: { team: "b" } } },
         { name: "c", rules: toRules("secrets") },
         { name: "d", rules, matchConditions: [{ name: "scheduled", expression: "has(object.spec.nodeName)" }] },
+        { name: "e", rules, matchConditions: [{ name: "skip", expression: "object.metadata.labels.skip != 'a'" }] },
+        { name: "f", rules, matchConditions: [{ name: "ip", expression: "object.status.podIP != ''" }] },
       ],
     };
     const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop", labels: { team: "a" } } };
     const request = creates({ apiVersion: "v1", kind: "Pod", metadata: { name: "web", namespace: "shop" }, spec: {} });
     const matches = await explainMatch(createFakeCluster({ objects: [namespace] }), [configuration as never], request);
-    expect(matches.map(({ isCalled, reason }) => reason ?? isCalled)).to.deep.equal([
-      true,
+    expect(matches.map(({ answer, reason }) => reason ?? answer)).to.deep.equal([
+      "called",
       'the namespaceSelector excludes the namespace shop, by "team in (b)"',
       'no plugin has pods with CREATE in "on"',
       "the match condition scheduled excludes the request: has(object.spec.nodeName)",
+      "expression 'object.metadata.labels.skip != 'a'' resulted in error: no such key: labels",
+      "the match condition ip cannot be evaluated without a cluster: No such key: status",
     ]);
+    expect(matches.slice(-2).map(({ answer }) => answer)).to.deep.equal(["rejected", "unchecked"]);
   });
 });

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, relative, resolve, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { shellQuote } from "@gatewright/core/diagnostics";
-import type { SourceObject } from "@gatewright/simulator";
+import { getNamespace, type SourceObject } from "@gatewright/simulator";
 import type { Changes } from "@gatewright/simulator/manifests";
 import { asString, getPath } from "@gatewright/simulator/unstructured";
 import { NoManifestsError } from "../files/list-manifests.ts";
@@ -13,6 +13,7 @@ import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { oneLine } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkOutMergeBase } from "./git-checkout.ts";
+import { type Deployed, resolveDeployments } from "./gitops.ts";
 import { readObjects } from "./read-objects.ts";
 
 /** The objects in a path, or the error for a path without manifests. */
@@ -39,7 +40,7 @@ export async function readChanges(
   paths: readonly string[],
   source: string,
   { namespace, exclude }: { readonly namespace: string } & ReadOptions,
-): Promise<Manifests & { readonly changes: Changes }> {
+): Promise<Manifests & Deployed & { readonly changes: Changes }> {
   const { cwd } = terminal;
   // Share the parse cache, because most files are the same in both versions.
   const options = { exclude, parseCache: new Map() };
@@ -68,11 +69,16 @@ export async function readChanges(
   };
   const currentManifests = current.flatMap((result) => (isError(result) ? [] : result));
   const oldManifests = old.flatMap((result) => (isError(result) ? [] : result));
-  const oldObjects = oldManifests
-    .flatMap(({ objects }) => objects)
-    // Ignore old AdmissionReviews, because the API server doesn't store them.
+  const oldObjects = resolveDeployments(
+    cwd,
+    oldManifests.flatMap(({ objects }) => objects),
+  )
+    .objects // Ignore old AdmissionReviews, because the API server doesn't store them.
     .filter(({ object }) => getPath(object, "kind") !== "AdmissionReview");
-  const currentObjects = currentManifests.flatMap(({ objects }) => objects);
+  const { objects: currentObjects, listUnchecked } = resolveDeployments(
+    cwd,
+    currentManifests.flatMap(({ objects }) => objects),
+  );
   const {
     changed,
     unchanged,
@@ -94,7 +100,9 @@ export async function readChanges(
       : `unchanged, and therefore not reviewed: ${changes.unchanged.length}`;
   return {
     objects: changed,
+    listUnchecked,
     changes,
+    charts: currentManifests.flatMap(({ charts }) => charts),
     bases: currentManifests.flatMap(({ bases }) => bases),
     notes: [...moveNotes, ...unreadableNotes, ...currentManifests.flatMap(({ notes }) => notes), note],
     errors: currentManifests.flatMap(({ errors }) => errors),
@@ -212,8 +220,7 @@ function findChanges(
     if (name === undefined) return JSON.stringify(object);
     // Ignore the version, so that `apps/v1beta1` and `apps/v1` identify the same object.
     const group = asString(getPath(object, "apiVersion"))?.replace(/\/?[^/]*$/, "");
-    const objectNamespace = getPath(object, "metadata", "namespace") || namespace;
-    return JSON.stringify([group, getPath(object, "kind"), objectNamespace, name]);
+    return JSON.stringify([group, getPath(object, "kind"), getNamespace(source, namespace), name]);
   };
   const unpairedOld = Map.groupBy(old, getId);
   const oldVersions = new Map<SourceObject, Manifest>();

@@ -1,6 +1,7 @@
-import type { KubernetesObject } from "@gatewright/core";
+import { type AdmissionRequest, builtinResources, type KubernetesObject } from "@gatewright/core";
+import { createRequest, getPlural, isExempt } from "@gatewright/core/k8s";
 import { ALLOWED, type Reviewer } from "@gatewright/core/review";
-import { applyDefaults, createRequestReview, indexClusterObjects, parseInterceptors } from "@gatewright/simulator";
+import { applyDefaults, createAdmissionChain, indexClusterObjects } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { createSubjects, type Subject } from "@gatewright/simulator/manifests";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
@@ -11,18 +12,17 @@ import { after, before, describe, it } from "mocha";
 import { readServedApi, type Schema } from "../../scripts/kubernetes-types/openapi.ts";
 import { type RequestRecorder, recordRequests } from "../../test/review/record-requests.ts";
 import { definition, rewrittenObjects } from "../../test/review/rewritten-objects.ts";
+import { statusSamples } from "../../test/review/status-samples.ts";
 
-const rules = [{ apiGroups: ["*"], apiVersions: ["*"], resources: ["*"], operations: ["*"] }];
-const interceptors = parseInterceptors([
+const rules = [{ apiGroups: ["*"], apiVersions: ["*"], resources: ["*/*"], operations: ["*"] }];
+const configurations = [
   {
-    object: {
-      apiVersion: "admissionregistration.k8s.io/v1",
-      kind: "ValidatingWebhookConfiguration",
-      metadata: { name: "all" },
-      webhooks: [{ name: "all", rules }],
-    },
+    apiVersion: "admissionregistration.k8s.io/v1",
+    kind: "ValidatingWebhookConfiguration",
+    metadata: { name: "all" },
+    webhooks: [{ name: "all", rules }],
   },
-]);
+];
 
 /** Returns the object that a validator gets from `gatewright review`. */
 async function simulate(
@@ -33,18 +33,18 @@ async function simulate(
   const given = [definition, ...stored].map((item) => ({ object: item }));
   const cluster = createGivenCluster("gatewright", "default");
   const manifests = [object, ...others].map((item) => ({ object: item }));
-  const [subject] = createSubjects({ objects: manifests, given, namespace: "default" }, cluster, interceptors);
-  let received: unknown;
+  const [subject] = createSubjects({ objects: manifests, given, namespace: "default" }, cluster, configurations);
+  return receive((subject as Subject).request, given);
+}
+
+async function receive(request: AdmissionRequest, given: { object: object }[] = []): Promise<KubernetesObject> {
   const validator = {
     endpoint: { phase: "validate", name: "all" },
-    async review(request) {
-      received = request.object;
-      return ALLOWED;
-    },
-  } as Reviewer;
+    review: async () => ALLOWED,
+  } as unknown as Reviewer;
   const objects = indexClusterObjects({ objects: given, complete: false });
-  await createRequestReview({ reviewers: [validator], interceptors, objects })((subject as Subject).request);
-  return received as KubernetesObject;
+  const { calls } = await createAdmissionChain(configurations, [validator])(request, { objects });
+  return calls[0]?.request.object as unknown as KubernetesObject;
 }
 
 /** Replaces random values and times. */
@@ -100,6 +100,63 @@ describe("the objects that webhooks get from the simulator, compared with a real
         expect(listDifferences(await simulate(changed, [stored]), real)).to.equal("");
       }
     });
+  });
+
+  describe("an update of a subresource", () => {
+    const resources = builtinResources.filter(
+      (served) => served.subresources.includes("status") && served.versions.includes("v1") && !isExempt(served),
+    );
+
+    it("has a sample for each stable resource with a status", () => {
+      expect(statusSamples.map(({ kind }) => getPlural(kind))).to.include.members(
+        resources.map(({ resource }) => resource),
+      );
+    });
+
+    for (const sample of statusSamples) {
+      const { apiVersion, kind } = sample;
+      const {
+        resource = "",
+        namespaced,
+        subresources = [],
+      } = builtinResources.find((served) => served.resource === getPlural(kind)) ?? {};
+
+      it(`keeps the same metadata of a ${kind}`, async () => {
+        const collection = `${apiVersion === "v1" ? "/api" : "/apis"}/${apiVersion}/${namespaced ? "namespaces/default/" : ""}${resource}`;
+        const created = await plane.request(collection, { body: sample });
+        expect(created.status, created.text).to.equal(201);
+        const ownerReferences = [{ apiVersion: "v1", kind: "Node", name: "a", uid: "1" }];
+        const metadata = {
+          labels: { new: "1" },
+          annotations: { new: "1" },
+          finalizers: ["example.com/new"],
+          ownerReferences,
+        };
+        const listKept = (object: KubernetesObject) =>
+          Object.keys(metadata).filter((field) => /new|Node/.test(JSON.stringify(object.metadata[field]) ?? ""));
+        for (const subResource of subresources.filter((name) =>
+          /status|approval|finalize|resize|ephemeral/.test(name),
+        )) {
+          const path = `${collection}/${sample.metadata.name}`;
+          const { body: oldObject } = await plane.request(path);
+          const object = { ...oldObject, metadata: { ...oldObject.metadata, ...metadata, resourceVersion: undefined } };
+          const real = await plane.request(`${path}/${subResource}?dryRun=All`, {
+            method: subResource === "finalize" ? "PUT" : "PATCH",
+            ...(subResource !== "finalize" && { contentType: "application/merge-patch+json" }),
+            body: subResource === "finalize" ? object : { metadata },
+          });
+          expect(real.status, real.text).to.equal(200);
+          const request = createRequest({
+            operation: "UPDATE",
+            resource: `${apiVersion}/${resource}/${subResource}`,
+            object,
+            oldObject,
+            userInfo: {},
+          });
+          expect(listKept(await receive(request)), subResource).to.deep.equal(listKept(real.body));
+        }
+      });
+    }
   });
 
   describe("a mutator", () => {

@@ -1,18 +1,16 @@
 import { setImmediate } from "node:timers/promises";
 import type { Enforcement, Logger } from "@gatewright/core";
-import { NAME_LABEL } from "@gatewright/core/k8s";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { createRequestReview, indexClusterObjects, parseInterceptors, type RequestReview } from "@gatewright/simulator";
+import { type Admission, createAdmissionChain } from "@gatewright/simulator";
 import { createGivenCluster, type GivenCluster } from "@gatewright/simulator/cluster";
 import {
   createSubjects,
   type ObjectReview,
   type ReviewMessage,
-  reviewSubject,
+  reviewSubjects,
   type Subject,
   type SubjectOptions,
   type SubjectReview,
-  sortSubjects,
   toDiff,
   toMessages,
   toPointer,
@@ -46,64 +44,27 @@ export interface ReviewOptions extends SubjectOptions {
  * @throws CommandError if a plugin cannot be set up
  */
 export async function reviewObjects(options: ReviewOptions): Promise<ObjectReview[]> {
-  const { config, given, newCluster = false, showProgress, log } = options;
-  const { unchanged = [], deleted = [] } = options.changes ?? {};
+  const { config, newCluster = false, showProgress, log } = options;
   const { namespace, username } = getServerIdentity(config.file);
   const cluster = createGivenCluster(username, namespace, { isNew: newCluster });
   const configurations = await createRegisteredConfigurations(config);
-  const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
   const { conversions } = config.options;
-  const subjects = createSubjects({ ...options, conversions }, cluster, interceptors);
+  const subjects = createSubjects({ ...options, conversions }, cluster, configurations);
   const plugins = await selectPlugins(config, subjects);
   const pipeline = await startOfflinePlugins(config, {
     webhooks: plugins.webhooks,
     cluster: cluster.connection,
     ...(log && { log }),
   });
-  const objectsUnderReview = subjects
-    .filter(({ resource }) => resource !== undefined)
-    .map(({ request }) => ({ object: request.object }));
-  const knownObjects = indexClusterObjects({
-    objects: [...unchanged, ...deleted, ...given, ...objectsUnderReview],
-    complete: newCluster,
-  });
-  /** The labels of the reviewed Namespaces, with those that mutators have added. */
-  const mutatedLabels = new Map<string, Readonly<Record<string, string>>>();
   try {
-    const review = createRequestReview({
-      reviewers: [...(pipeline?.reviewers.values() ?? [])],
-      interceptors,
-      conversions,
-      objects: {
-        ...knownObjects,
-        getNamespaceLabels: (name) => mutatedLabels.get(name) ?? knownObjects.getNamespaceLabels(name),
-      },
-    });
-    const reviewObject = async (subject: Subject): Promise<ObjectReview> => {
-      const { request, validationError } = subject;
-      if (validationError !== undefined) {
-        const unreviewed = { object: request.object, patch: [] };
-        return toObjectReview(subject, unreviewed, [validationError], options);
-      }
-      const result = await reviewSubject(subject, review, cluster);
-      if (subject.resource === "v1/namespaces" && request.name !== undefined && result.object !== null) {
-        mutatedLabels.set(request.name, { ...result.object.metadata?.labels, [NAME_LABEL]: request.name });
-      }
-      const messages = listMessages(subject, result, plugins, cluster);
-      const skippedWebhooks = listSkippedWebhooks(result.pods === undefined ? [result] : [result, result.pods]);
-      return {
-        ...toObjectReview(subject, result, messages, options),
-        ...(skippedWebhooks.length > 0 && { skippedWebhooks }),
-      };
-    };
+    const chain = createAdmissionChain(configurations, pipeline?.reviewers.values() ?? []);
     const results = new Map<Subject, ObjectReview>();
-    const ordered = sortSubjects(subjects);
-    for (const [index, subject] of ordered.entries()) {
-      const count = index + 1;
-      if (count % OBJECTS_PER_PROGRESS_UPDATE === 0) showProgress(`reviewed ${count} of ${ordered.length} objects`);
+    for await (const [subject, review] of reviewSubjects(subjects, { ...options, conversions, chain, cluster })) {
+      results.set(subject, toObjectReview(subject, review, listMessages(subject, review, plugins, cluster), options));
+      if (results.size % OBJECTS_PER_PROGRESS_UPDATE === 0)
+        showProgress(`reviewed ${results.size} of ${subjects.length} objects`);
       // Yield to the event loop, so that the progress timer can fire.
-      if (count % OBJECTS_PER_YIELD === 0) await setImmediate();
-      results.set(subject, await reviewObject(subject));
+      if (results.size % OBJECTS_PER_YIELD === 0) await setImmediate();
     }
     return subjects.flatMap((subject) => results.get(subject) ?? []);
   } finally {
@@ -142,11 +103,12 @@ async function selectPlugins(config: InspectedConfigFile, subjects: readonly Sub
 
 /** Returns the messages about an object, followed by those about the Pods that it will create. */
 function listMessages(
-  { locate }: Subject,
+  { locate, validationError }: Subject,
   result: SubjectReview,
   { reads, getEnforcement }: SelectedPlugins,
   cluster: GivenCluster,
 ): ReviewMessage[] {
+  if (validationError !== undefined) return [validationError];
   // A plugin stops at its first failed read. Add its other missing resources, so that the user sees all at once.
   const missing = new Map(
     [...result.missing].map(([plugin, resources]) => {
@@ -154,34 +116,36 @@ function listMessages(
       return [plugin, new Set([...resources, ...incomplete])];
     }),
   );
-  const messages = toMessages(result.calls, locate, { missing, getEnforcement });
+  const messages = toMessages(result, locate, { missing, getEnforcement });
   const { pods } = result;
   if (pods === undefined) return messages;
   const placeInPod = (field: string) => locate(toPointer(`${pods.path}.${field}`));
-  const podMessages = toPodMessages(pods.calls, placeInPod, { missing: pods.missing, getEnforcement });
+  const podMessages = toPodMessages(pods, placeInPod, { missing: pods.missing, getEnforcement });
   // If a plugin has already reported a problem of the workload, add only its changes to the Pods.
   const reported = new Set(messages.filter(({ kind }) => kind !== "change").map(({ plugin }) => plugin));
   return [...messages, ...podMessages.filter(({ kind, plugin }) => kind === "change" || !reported.has(plugin))];
 }
 
-function listSkippedWebhooks(reviews: readonly RequestReview[]): NonNullable<ObjectReview["skippedWebhooks"]> {
+function listSkippedWebhooks(reviews: readonly Admission[]): NonNullable<ObjectReview["skippedWebhooks"]> {
   // A webhook counts as skipped only if it wasn't called in either phase, for the workload or for its Pods.
   const called = new Set(reviews.flatMap(({ calls }) => calls.map(({ endpoint }) => endpoint.name)));
   const reasons = new Map<string, string>();
-  for (const { interceptor, field, reason } of reviews.flatMap(({ skipped }) => skipped)) {
+  for (const { webhook, field, reason } of reviews.flatMap(({ skipped }) => skipped)) {
     // A webhook whose rules don't match is meant for other requests, so that isn't worth a note.
-    if (field !== "rules" && !called.has(interceptor.name)) reasons.set(interceptor.name, reason);
+    if (field !== "rules" && !called.has(webhook)) reasons.set(webhook, reason);
   }
   return [...reasons].map(([webhook, reason]) => ({ webhook, reason }));
 }
 
 function toObjectReview(
   { request, locate }: Pick<Subject, "request" | "locate">,
-  { object: after, patch }: Pick<RequestReview, "object" | "patch">,
+  review: SubjectReview,
   messages: ObjectReview["messages"],
   { diff = false }: ReviewOptions,
 ): ObjectReview {
   const { operation, kind, resource, object, oldObject } = request;
+  const { object: after, patch, pods } = review;
+  const skippedWebhooks = listSkippedWebhooks(pods === undefined ? [review] : [review, pods]);
   const { metadata = {} } = object ?? oldObject ?? {};
   // The request for a Namespace has the Namespace's own name in `namespace`.
   const isNamespace = resource.group === "" && resource.resource === "namespaces";
@@ -191,16 +155,19 @@ function toObjectReview(
     namespace: isNamespace ? "" : (request.namespace ?? ""),
     name: request.name || metadata.name || metadata.generateName || "",
     place: locate(""),
-    result: getResult(messages, patch),
+    result: getResult(review, messages),
     messages,
     patch,
     ...(diff && { diff: object === null || after === null ? [] : toDiff(object, after) }),
+    ...(skippedWebhooks.length > 0 && { skippedWebhooks }),
   };
 }
 
-function getResult(messages: readonly ReviewMessage[], patch: ObjectReview["patch"]): ObjectReview["result"] {
-  const enforced = messages.filter(({ enforcement }) => enforcement === "enforce");
-  if (enforced.some(({ kind }) => kind === "denial")) return "denied";
-  if (enforced.some(({ kind }) => kind === "unknown")) return "unknown";
+/** The messages can only make the verdict less certain: a plugin may have failed, or denied, because it ran offline. */
+function getResult({ verdict, patch }: Admission, messages: readonly ReviewMessage[]): ObjectReview["result"] {
+  const has = (wanted: ReviewMessage["kind"]) =>
+    messages.some(({ kind, enforcement }) => kind === wanted && enforcement === "enforce");
+  if (verdict === "denied" && has("denial")) return "denied";
+  if (verdict !== "allowed" || has("unknown")) return "unknown";
   return patch.length > 0 ? "changed" : "allowed";
 }

@@ -1,10 +1,10 @@
-import type { ClusterConnection, KubernetesObject, WebhookOptions } from "@gatewright/core";
-import { loadWebhooks } from "@gatewright/core/config";
-import { silentLogger } from "@gatewright/core/diagnostics";
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
+import type { InspectedConfigFile } from "@gatewright/server/config";
 import { formatYaml } from "@gatewright/simulator/manifests";
 import { asArray, asObject } from "@gatewright/simulator/unstructured";
 import type { ShowProgress } from "../terminal/progress.ts";
+import { listReads, toSelectionRecord } from "./snapshot-selection.ts";
 
 const CRD_RESOURCE = "apiextensions.k8s.io/v1/customresourcedefinitions";
 
@@ -12,28 +12,21 @@ const CRD_RESOURCE = "apiextensions.k8s.io/v1/customresourcedefinitions";
 const LIST_TIMEOUT_MS = 300_000;
 
 /**
- * Reads the objects that plugins need from the cluster, and returns them as YAML for the option `--objects`. Leaves out
+ * Reads the objects that plugins can read from the cluster, and returns them as YAML for the option `--objects`. Leaves out
  * the data and the annotations of Secrets.
  *
  * @throws ClusterError if the objects cannot be read
  */
 export async function createSnapshot(
   connection: Pick<ClusterConnection, "get" | "list" | "listResources">,
-  webhooks: Readonly<Record<string, WebhookOptions>>,
+  config: InspectedConfigFile,
   showProgress: ShowProgress,
 ): Promise<string> {
-  // `--skip` may have removed every plugin.
-  const hasPlugins = Object.keys(webhooks).length > 0;
-  const loaded = hasPlugins ? await loadWebhooks(webhooks, silentLogger) : [];
-  const reads = loaded.flatMap(({ plugins }) => plugins).flatMap(({ access }) => [...access.reads.values()]);
   const documents: object[] = [];
-  // Always include Namespaces, because namespace selectors need their labels.
-  for (const resource of new Set(["v1/namespaces", ...reads.map((read) => read.resource)])) {
+  for (const { resource, saved, isOptional } of await listReads(config)) {
     showProgress(`reading ${resource}`);
     const { group = "", version = "", resource: plural = "" } = parseResourceKey(resource) ?? {};
     const apiVersion = group === "" ? version : `${group}/${version}`;
-    const resourceReads = reads.filter((read) => read.resource === resource);
-    const isOptional = resourceReads.length > 0 && resourceReads.every(({ optional }) => optional);
     if (isOptional) {
       const served = await connection.listResources(apiVersion);
       if (!served.includes(plural)) {
@@ -48,13 +41,16 @@ export async function createSnapshot(
       const definition = await connection.get(CRD_RESOURCE, `${plural}.${group}`);
       if (definition !== undefined) documents.push(withoutSchema(definition));
     }
-    const { items, kind } = await connection.list(resource, { timeoutMs: LIST_TIMEOUT_MS });
+    const lists = await Promise.all(
+      saved.map((selection) => connection.list(resource, { ...selection, timeoutMs: LIST_TIMEOUT_MS })),
+    );
+    // Selections can overlap.
+    const items = new Map(
+      lists.flatMap((list) => list.items).map((item) => [`${item.metadata.namespace}/${item.metadata.name}`, item]),
+    );
     // Each resource has its own list, because an empty list says that the cluster has no such objects.
-    documents.push({
-      apiVersion,
-      kind: `${kind}List`,
-      items: items.map(sanitizeObject),
-    });
+    documents.push({ apiVersion, kind: `${lists[0]?.kind}List`, items: [...items.values()].map(sanitizeObject) });
+    documents.push(...toSelectionRecord(resource, saved));
   }
   return documents.map((document) => formatYaml(document)).join("---\n");
 }

@@ -1,6 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
 import {
-  type AdmissionObject,
   type AdmissionRequest,
   type ClusterConnection,
   type Conversion,
@@ -11,13 +10,14 @@ import {
   type WebhookOptions,
 } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
-import { createPod, createRequest, isCustomGroup } from "@gatewright/core/k8s";
-import { type ClusterObjects, indexClusterObjects, parseInterceptors } from "@gatewright/simulator";
+import { createPod, createRequest, isCustomGroup, type ServedResource } from "@gatewright/core/k8s";
+import { asAdmissionObject, asKubernetesObject, type ClusterObjects, indexClusterObjects } from "@gatewright/simulator";
 import { findSystemCreator } from "./find-system-creator.ts";
 import { createsPods, TemplateIndex, WORKLOADS } from "./future-pods.ts";
 import { listInPages, mergeLists } from "./list-in-pages.ts";
 import { FindingsCollector, getOwner, type ScanReport, type UnlistedResource } from "./scan-report.ts";
-import { getCreationRules, getResources, selectWebhooks } from "./select-webhooks.ts";
+import { discoverResources, getCreationRules, getResources, listGroups } from "./select-resources.ts";
+import { selectWebhooks } from "./select-webhooks.ts";
 import { withoutServerFields } from "./server-fields.ts";
 import { type ScanReviewer, startReviews } from "./start-reviews.ts";
 
@@ -104,12 +104,30 @@ class ClusterScan {
       ? await collectWithoutDetails(this.#tryList("apiextensions.k8s.io/v1/customresourcedefinitions"))
       : [];
     const objects = [...namespaces, ...definitions].map((object) => ({ object }));
-    return indexClusterObjects({ objects, complete: true });
+    const known = indexClusterObjects({ objects, complete: true });
+    const groups = listGroups(rules, known);
+    const discovered = await Promise.all(groups.map((group) => this.#tryDiscover(group, known)));
+    const hasDefinition = (served: ServedResource) => known.getDefinition(served) !== undefined;
+    const resources = [
+      ...known.resources.filter((served) => hasDefinition(served) || !groups.includes(served.group)),
+      ...discovered.flat().filter((served) => !hasDefinition(served)),
+    ];
+    return indexClusterObjects({ objects, complete: true, resources });
+  }
+
+  async #tryDiscover(group: string, known: ClusterObjects): Promise<ServedResource[]> {
+    try {
+      return await discoverResources(this.#connection, group, known);
+    } catch (error) {
+      // For example, an aggregated API is down.
+      const resource = `${group}/*/*`;
+      this.#unlisted.set(resource, { resource, message: (error as Error).message });
+      return known.resources.filter((served) => served.group === group);
+    }
   }
 
   #startPlugins(selected: ScanOptions["webhooks"], objects: ClusterObjects): Promise<ScanReviewer> {
     const { webhooks, configurations, conversions, watchdog, log } = this.#options;
-    const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
     // Plugins also see the selectors of webhooks that aren't part of the scan.
     const otherNamespaceSelectors = Object.fromEntries(
       Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>
@@ -117,11 +135,10 @@ class ClusterScan {
       ),
     );
     const cluster = toReadOnly(this.#connection, this.#options);
-    return startReviews(
-      selected,
-      { cluster, otherNamespaceSelectors, watchdog, ...(log && { log }) },
-      { interceptors, objects, conversions },
-    );
+    return startReviews(selected, { cluster, otherNamespaceSelectors, watchdog, ...(log && { log }) }, configurations, {
+      objects,
+      conversions,
+    });
   }
 
   /** Reviews the Pods that workloads would create, and then the existing objects. */
@@ -142,7 +159,7 @@ class ClusterScan {
     for (const resource of resources.flat().includes(PODS) ? WORKLOADS : []) {
       for await (const workload of this.#listActive(resource)) {
         if (!createsPods(workload)) continue;
-        const pod = createPod(workload as unknown as AdmissionObject) as unknown as KubernetesObject;
+        const pod = asKubernetesObject(createPod(asAdmissionObject(workload)));
         templates.add(workload, pod);
         // Drop the owner, so that the report names the workload instead of an operator's custom resource.
         const metadata = { ...workload.metadata, ownerReferences: [] };
@@ -152,6 +169,8 @@ class ClusterScan {
     for (const keys of resources) {
       const isPod = keys.includes(PODS);
       for await (const versions of mergeLists(keys.map((key) => this.#listActive(key)))) {
+        // An object that a complete list lacks was just created or deleted.
+        if (keys.some((key, index) => !versions[index] && !this.#unlisted.has(key))) continue;
         const object = versions.find(Boolean) as KubernetesObject;
         if (isPod && !templates.needsReview(object, getOwner(object))) continue;
         const requests = keys.flatMap((key, index) => (versions[index] ? [toRequest(key, versions[index])] : []));

@@ -1,5 +1,6 @@
-import type { AdmissionObject, Enforcement, KubernetesObject } from "@gatewright/core";
+import type { Enforcement, KubernetesObject } from "@gatewright/core";
 import { findWorkload } from "@gatewright/core/k8s";
+import { asAdmissionObject } from "@gatewright/simulator";
 import type { Finding } from "./start-reviews.ts";
 
 /** Objects of one workload that a plugin denies for the same reason. */
@@ -107,7 +108,7 @@ export class FindingsCollector {
 
 /** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
 export function getOwner(object: KubernetesObject): { apiVersion: string; kind: string; name: string } {
-  const workload = findWorkload({ object: object as unknown as AdmissionObject, oldObject: null });
+  const workload = findWorkload({ object: asAdmissionObject(object), oldObject: null });
   const { apiVersion = "", kind, name = "" } = workload ?? { ...object, name: object.metadata?.name };
   return { apiVersion, kind, name };
 }

@@ -1,17 +1,14 @@
 import {
-  type Conversion,
   describeServer,
   type Enforcement,
   type PluginEntry,
-  type Rule,
   type ServerDescription,
   type WebhookEndpoint,
   type WebhookOptions,
 } from "@gatewright/core";
 import { withPlugins } from "@gatewright/core/config";
-import { includesValue, isStored, matchesResource, toResourceKey } from "@gatewright/core/k8s";
-import type { ClusterObjects } from "@gatewright/simulator";
 import { toPluginEntry } from "../plugin-entry.ts";
+import { getCreationRules } from "./select-resources.ts";
 
 /** The webhooks of a configuration, by name. */
 export type Webhooks = Readonly<Record<string, WebhookOptions>>;
@@ -95,85 +92,4 @@ export async function filterPlugins(
     }
   }
   return selected;
-}
-
-/**
- * Returns the rules by which webhooks receive new objects. Rules for subresources such as `pods/eviction` are left out.
- */
-export function getCreationRules({ endpoints }: Pick<ServerDescription, "endpoints">): Rule[] {
-  return endpoints.flatMap(({ rules }) =>
-    rules.filter(
-      ({ operations, resources }) =>
-        operations.some((operation) => operation === "*" || operation === "CREATE") &&
-        resources.some(includesMainResource),
-    ),
-  );
-}
-
-/** Returns the rules by which each plugin receives new objects, by the plugin's name. */
-export async function getRulesByPlugin(webhooks: Webhooks): Promise<Map<string, Rule[]>> {
-  const rules = new Map<string, Rule[]>();
-  for (const [name, webhook] of Object.entries(webhooks)) {
-    for (const entry of webhook.plugins.map(toPluginEntry)) {
-      const description = await describeServer({ webhooks: { [name]: withPlugins(webhook, [entry]) } });
-      rules.set(entry.plugin.name, [...(rules.get(entry.plugin.name) ?? []), ...getCreationRules(description)]);
-    }
-  }
-  return rules;
-}
-
-/** Returns whether a rule's pattern covers a resource itself, as `pods` and `pods/*` do. */
-function includesMainResource(pattern: string): boolean {
-  return !pattern.includes("/") || pattern.endsWith("/*");
-}
-
-/** Returns whether a rule matches the objects of a resource, in some version. */
-export function selectsResource(
-  { apiGroups, resources, scope = "*" }: Rule,
-  { group, resource, namespaced }: { group: string; resource: string; namespaced: boolean },
-): boolean {
-  return (
-    includesValue(apiGroups, group) &&
-    matchesResource(resources, resource, "") &&
-    includesValue([scope], namespaced ? "Namespaced" : "Cluster")
-  );
-}
-
-/**
- * Returns the stored resources of the cluster that the webhooks select, each as a list of keys such as
- * `["apps/v1/deployments"]`. A resource has several keys if only the cluster can convert its objects for some webhook.
- *
- * @param options.namespace - if set, cluster-scoped resources are left out
- */
-export function getResources(
-  { endpoints }: Pick<ServerDescription, "endpoints">,
-  { resources }: ClusterObjects,
-  { namespace, conversions }: { namespace: string | undefined; conversions: readonly Conversion[] },
-): string[][] {
-  const webhooks = endpoints.map((endpoint) => ({
-    rules: getCreationRules({ endpoints: [endpoint] }),
-    isExact: endpoint.matchPolicy === "Exact",
-  }));
-  const keys = new Map<string, Set<string>>();
-  for (const served of resources) {
-    const { group, resource, versions, namespaced } = served;
-    if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
-    const getVersions = (rules: readonly Rule[]) =>
-      rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
-    const selected = getVersions(webhooks.flatMap(({ rules }) => rules));
-    // Prefer a version that a rule names explicitly, because plugins that select all versions accept it too.
-    const first = versions.find((version) => selected.includes(version)) ?? (selected.includes("*") && versions[0]);
-    if (!first) continue;
-    // Even without a conversion webhook, a CRD's versions differ, because each schema prunes other fields.
-    const isConvertible = conversions.some((conversion) => conversion.resource === `${group}/${resource}`);
-    const needed = webhooks.flatMap(({ rules, isExact }) => {
-      const named = getVersions(rules);
-      return isExact || !(isConvertible || includesValue(named, first)) ? named : [];
-    });
-    // Both API groups of Events serve the same objects.
-    const id = `${group === "events.k8s.io" ? "" : group}/${resource}`;
-    const listed = [first, ...versions.filter((version) => needed.includes(version))];
-    keys.set(id, new Set([...(keys.get(id) ?? []), ...listed.map((version) => toResourceKey(served, version))]));
-  }
-  return [...keys.values()].map((listed) => [...listed]);
 }

@@ -19,7 +19,7 @@ import {
   waitUntil,
 } from "@gatewright/testing/control-plane";
 
-type RecordedCall = WebhookCall & { readonly request: AdmissionRequest };
+type RecordedCall = Pick<WebhookCall, "endpoint" | "request" | "outcome">;
 
 /** The API server's response to a write request, and the webhook calls that this request caused. */
 export interface AppliedObject {
@@ -89,7 +89,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
       tls: { development: { folder: join(plane.dir, "webhooks") } },
       async aroundReview({ endpoint, request }, next) {
         const outcome = await next();
-        recorded.push({ endpoint, request, outcome, uncertainty: undefined });
+        recorded.push({ endpoint, request, outcome });
         return outcome;
       },
     });

@@ -1,7 +1,7 @@
 /** Converts the review of one document to the texts that the page shows. */
 import type { AdmissionRequest } from "@gatewright/core";
 import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/review";
-import type { RequestReview, SourceObject, WebhookCall } from "@gatewright/simulator";
+import type { Admission, SourceObject, WebhookCall } from "@gatewright/simulator";
 import { type Subject, type SubjectReview, toPointer } from "@gatewright/simulator/manifests";
 import { diffYaml, toYamlLines } from "@gatewright/ui/yaml";
 import type { Finding, ObjectResult } from "../messages.ts";
@@ -14,46 +14,31 @@ const KUBECTL_VERBS: Record<string, { doing: string; done: string }> = {
   DELETE: { doing: "deleting", done: "deleted" },
 };
 
-/** Returns the webhook calls that a real cluster would definitely make. */
-const listCertainCalls = (review: RequestReview | undefined) =>
-  review?.calls.filter((call) => "outcome" in call).filter(({ uncertainty }) => uncertainty === undefined) ?? [];
+const RESULTS = { allowed: "allowed", denied: "denied", failed: "error", unchecked: "unchecked" } as const;
 
-/** @param review - undefined if the API server rejects the object without a webhook */
-export function toResult(source: SourceObject, subject: Subject, review: SubjectReview | undefined): ObjectResult {
+/** Returns the webhook calls that a real cluster would definitely make. */
+const listCertainCalls = ({ calls }: Admission) => calls.filter(({ uncertainty }) => uncertainty === undefined);
+
+export function toResult(source: SourceObject, subject: Subject, review: SubjectReview): ObjectResult {
   const { request, validationError } = subject;
-  const calls = listCertainCalls(review);
-  const rejection = calls.find(
-    ({ outcome: { kind }, endpoint }) => kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
-  );
+  const { verdict, patch } = review;
   const name = request.name ?? request.object?.metadata?.generateName ?? "";
-  const response = validationError ? `error: ${validationError.message}` : formatResponse(request, name, rejection);
+  const response = validationError ? `error: ${validationError.message}` : formatResponse(request, name, review);
   return {
     title: `${request.kind.kind} ${name}`,
-    result: getVerdict(subject, review, rejection),
+    result: verdict === "allowed" && patch.length > 0 ? "changed" : RESULTS[verdict],
+    ...(verdict === "unchecked" && { uncheckedReason: "The result depends on something that only a cluster knows." }),
     ...locateFindings(listFindings(subject, review), source, subject),
-    diffs: rejection === undefined ? listDiffs(request, review) : [],
-    output: [...formatWarnings(request, calls), response],
+    diffs: verdict === "allowed" ? listDiffs(request, review) : [],
+    output: verdict === "unchecked" ? [] : [...formatWarnings(request, listCertainCalls(review)), response],
   };
 }
 
-function getVerdict(
-  { validationError }: Subject,
-  review: SubjectReview | undefined,
-  rejection: WebhookCall | undefined,
-): ObjectResult["result"] {
-  if (rejection?.outcome.kind === "error") return "error";
-  if (validationError || rejection) return "denied";
-  return review?.patch.length ? "changed" : "allowed";
-}
-
 /** Returns the findings for an object, followed by those for its Pods. */
-function listFindings(
-  { validationError, invalidField = "kind" }: Subject,
-  review: SubjectReview | undefined,
-): Finding[] {
+function listFindings({ validationError, invalidField = "kind" }: Subject, review: SubjectReview): Finding[] {
   const objectFindings: Finding[] = validationError
     ? [{ plugin: validationError.plugin, kind: "denial", message: validationError.message, field: invalidField }]
-    : listCertainCalls(review).flatMap(toFindings);
+    : listAdmissionFindings(review);
   const findings = [...objectFindings, ...toPodFindings(review, objectFindings)];
   // Deduplicate, because a reinvoked webhook repeats its findings.
   return [...new Map(findings.map((finding) => [JSON.stringify(finding), finding])).values()];
@@ -73,12 +58,12 @@ function locateFindings(
   return { findings: located, lines: yaml?.lines ?? [] };
 }
 
-function listDiffs(request: AdmissionRequest, review: SubjectReview | undefined): ObjectResult["diffs"] {
+function listDiffs(request: AdmissionRequest, review: SubjectReview): ObjectResult["diffs"] {
   const diffs = [];
-  if (review?.patch.length) {
+  if (review.patch.length) {
     diffs.push({ title: "Changes", hunks: diffYaml(request.object, review.object), patch: review.patch });
   }
-  const pods = review?.pods;
+  const pods = review.pods;
   if (pods?.patch.length) {
     diffs.push({ title: "Changes to its Pods", hunks: diffYaml(pods.request.object, pods.object), patch: pods.patch });
   }
@@ -91,6 +76,21 @@ function formatWarnings(request: AdmissionRequest, calls: readonly WebhookCall[]
     ({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }).warnings ?? [],
   );
   return [...new Set(warnings)].map((warning) => `Warning: ${warning}`);
+}
+
+function listAdmissionFindings(admission: Admission): Finding[] {
+  const { verdict, rejection, unchecked } = admission;
+  const findings = listCertainCalls(admission).flatMap(toFindings);
+  if (rejection) findings.push({ plugin: "kube-apiserver", kind: "denial", message: rejection.message });
+  for (const { plugins, message, field } of verdict === "denied" ? [] : unchecked) {
+    findings.push({
+      plugin: plugins.join(", "),
+      kind: "warning",
+      message: `not checked: ${message}`,
+      ...(field && { field }),
+    });
+  }
+  return findings;
 }
 
 function toFindings({ outcome }: WebhookCall): Finding[] {
@@ -112,9 +112,8 @@ function toFindings({ outcome }: WebhookCall): Finding[] {
 }
 
 /** Returns warnings for the Pods of a workload, except those of plugins that have a finding for the workload itself. */
-function toPodFindings(review: SubjectReview | undefined, objectFindings: readonly Finding[]): Finding[] {
-  return listCertainCalls(review?.pods)
-    .flatMap(toFindings)
+function toPodFindings(review: SubjectReview, objectFindings: readonly Finding[]): Finding[] {
+  return (review.pods ? listAdmissionFindings(review.pods) : [])
     .filter(({ plugin }) => !objectFindings.some((finding) => finding.plugin === plugin))
     .map(({ kind, message, field, ...finding }): Finding => {
       // Only findings that aren't enforced have an `enforcement`.
@@ -122,15 +121,18 @@ function toPodFindings(review: SubjectReview | undefined, objectFindings: readon
       return {
         ...finding,
         kind: "warning",
-        ...(field && { field: `${review?.pods?.path}.${field}` }),
+        ...(field && { field: `${review.pods?.path}.${field}` }),
         message: `${isEnforcedDenial ? "the Pods will be denied" : "for the Pods"}: ${message}`,
       };
     });
 }
 
 /** Returns the last line that kubectl prints for a request. */
-function formatResponse(request: AdmissionRequest, name: string, rejection: WebhookCall | undefined): string {
+function formatResponse(request: AdmissionRequest, name: string, admission: Admission): string {
   const { doing, done } = KUBECTL_VERBS[request.operation] ?? { doing: "sending", done: "allowed" };
+  const failure = `error when ${doing} "manifest.yaml"`;
+  if (admission.rejection) return `Error from server (Forbidden): ${failure}: ${admission.rejection.message}`;
+  const rejection = admission.calls.find(({ isRejection }) => isRejection);
   if (rejection === undefined) {
     const type = [request.kind.kind.toLowerCase(), request.kind.group].filter(Boolean).join(".");
     return request.operation === "DELETE" ? `${type} "${name}" ${done}` : `${type}/${name} ${done}`;
@@ -140,5 +142,5 @@ function formatResponse(request: AdmissionRequest, name: string, rejection: Webh
   const text = status
     ? `admission webhook "${endpoint.name}" denied the request: ${status.message}`
     : `Internal error occurred: failed calling webhook "${endpoint.name}": ${formatPluginErrors(request, outcome)}`;
-  return `Error from server (${status?.reason ?? "InternalError"}): error when ${doing} "manifest.yaml": ${text}`;
+  return `Error from server (${status?.reason ?? "InternalError"}): ${failure}: ${text}`;
 }

@@ -3,15 +3,15 @@ import { formatName, listProblems, type Problem } from "./list-problems.ts";
 
 /**
  * Formats a review report as JUnit XML with a test case for each object. A denied object is a failure, and an unknown
- * result is an error. Warnings are in the output of the test case.
+ * result is an error. Warnings are in the output of the test case, and what isn't checked is skipped.
  */
 export function formatJunit(report: Omit<ReviewReport, "notes">): string {
-  const { objects, skippedPlugins = [], errors } = report;
+  const { objects, unchecked, skippedPlugins = [], errors } = report;
   const count = (result: ObjectReview["result"]) => objects.filter((object) => object.result === result).length;
-  const total = objects.length + errors.length + skippedPlugins.length;
+  const total = objects.length + errors.length + unchecked.length + skippedPlugins.length;
   const counts = `tests="${total}" failures="${count("denied")}" errors="${count("unknown") + errors.length}"`;
   const fileErrors = errors.map((error) => {
-    const problems = listProblems({ objects: [], errors: [error] });
+    const problems = listProblems({ errors: [error] });
     return formatTestCase(error.place.file, error.place.file, "error", problems);
   });
   return [
@@ -24,9 +24,13 @@ export function formatJunit(report: Omit<ReviewReport, "notes">): string {
         object.place.file,
         formatName(object),
         object.result === "denied" ? "failure" : "error",
-        listProblems({ objects: [object], errors: [] }),
+        listProblems({ objects: [object] }),
       ),
     ),
+    ...unchecked.map(({ name, message, place }) => {
+      const [file, title, reason] = [place.file, `objects of ${name}`, `not checked: ${message}`].map(escapeXml);
+      return `    <testcase classname="${file}" name="${title}" file="${file}"><skipped message="${reason}"/></testcase>`;
+    }),
     ...skippedPlugins.map(
       (plugin) =>
         `    <testcase classname="plugins" name="${escapeXml(plugin)}"><skipped message="--skip"/></testcase>`,

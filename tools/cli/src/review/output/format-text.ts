@@ -14,8 +14,12 @@ const MAX_NOTES = 5;
 
 /** Formats a review report as text for people: a line for each message, and a summary. */
 export function formatText(report: ReviewReport, paint: Paint): string {
-  const { objects, skippedPlugins = [], errors } = report;
+  const { objects, unchecked, skippedPlugins = [], errors } = report;
   const lines = formatObjects(objects, paint);
+  for (const { name, message, place, level } of unchecked) {
+    const mark = level === "warning" ? paint("warning", "!") : paint("faint", "note");
+    lines.push(`${mark} ${formatPlace(place)}  ${paint("heading", oneLine(name))}  not checked: ${oneLine(message)}`);
+  }
   const formatNote = (text: string) => `${paint("faint", "note")}  ${text}`;
   for (const { place, message } of errors) {
     lines.push(`${paint("error", "?")} ${formatPlace(place)}  ${oneLine(message)}`);
@@ -26,7 +30,7 @@ export function formatText(report: ReviewReport, paint: Paint): string {
     for (const note of notes.slice(0, MAX_NOTES)) lines.push(formatNote(oneLine(note)));
     if (notes.length > MAX_NOTES) lines.push(`      and ${notes.length - MAX_NOTES} more notes`);
   }
-  return [...lines, formatSummary(objects, errors.length, paint), ""].join("\n");
+  return [...lines, formatSummary(report, paint), ""].join("\n");
 }
 
 function formatObjects(objects: readonly ObjectReview[], paint: Paint): string[] {
@@ -86,13 +90,15 @@ function formatMessage(
   return `${heading}\n    ${prefix}${oneLine(message)}`;
 }
 
-function formatSummary(objects: readonly ObjectReview[], errorCount: number, paint: Paint): string {
+function formatSummary({ objects, unchecked, errors }: ReviewReport, paint: Paint): string {
+  const errorCount = errors.length;
   if (objects.length + errorCount === 0) return "0 objects: nothing was reviewed";
   const count = (result: ObjectReview["result"]) => objects.filter((object) => object.result === result).length;
   const warningCount = objects.flatMap(({ messages }) => messages).filter(isWarning).length;
   const withChangedPods = objects.filter(({ messages }) =>
     messages.some(({ kind, ofPods, enforcement }) => kind === "change" && ofPods && enforcement === "enforce"),
   ).length;
+  const chartCount = unchecked.filter(({ level }) => level === "note").length;
   const counts = [
     [count("denied"), "denied", "error"],
     [count("changed"), "changed", "heading"],
@@ -100,6 +106,8 @@ function formatSummary(objects: readonly ObjectReview[], errorCount: number, pai
     [withChangedPods, "with changed Pods", "heading"],
     [errorCount, errorCount === 1 ? "error" : "errors", "error"],
     [warningCount, warningCount === 1 ? "warning" : "warnings", "warning"],
+    [unchecked.length - chartCount, "with unchecked contents", "warning"],
+    [chartCount, chartCount === 1 ? "chart not checked" : "charts not checked", "faint"],
   ] as const;
   const parts = counts
     .filter(([number]) => number > 0)

@@ -13,7 +13,7 @@ export interface Problem {
 }
 
 /** Returns the messages of a review report for a CI system, and the files that cannot be read. */
-export function listProblems({ objects, errors }: Pick<ReviewReport, "objects" | "errors">): Problem[] {
+export function listProblems({ objects = [], unchecked = [], errors = [] }: Partial<ReviewReport>): Problem[] {
   const fileErrors = errors.map(
     ({ message, place }): Problem => ({
       level: "error",
@@ -35,7 +35,10 @@ export function listProblems({ objects, errors }: Pick<ReviewReport, "objects" |
         place: message.place,
       })),
   );
-  return [...fileErrors, ...findings];
+  const gaps = unchecked.map(({ name, message, place, level }): Problem => {
+    return { level, plugin: "gatewright", object: name, text: `not checked: ${message}`, place };
+  });
+  return [...fileErrors, ...findings, ...gaps];
 }
 
 /** Formats the kind, namespace and name of an object for people: `Deployment team-a/api`. */

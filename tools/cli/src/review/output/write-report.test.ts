@@ -57,6 +57,7 @@ const report: ReviewReport = {
     ),
     review("good", "allowed"),
   ],
+  unchecked: [],
   notes: [],
   errors: [],
 };
@@ -89,7 +90,15 @@ describe("formatText(report, paint)", () => {
       review("a", "changed", message({ kind: "change", message: text, place })),
     ];
     const errors = [{ message: text, place }];
-    const formatted = formatText({ objects, notes: [text], errors }, (_, plain) => plain);
+    const formatted = formatText(
+      {
+        objects,
+        unchecked: [{ name: text, message: text, place: errors[0].place, level: "warning" }],
+        notes: [text],
+        errors,
+      },
+      (_, plain) => plain,
+    );
     expect(formatted.split(/[\r\n\u2028]/)).to.have.length(10);
     // Source: actions/runner, src/Runner.Common/ActionCommand.cs
     expect(formatted)
@@ -194,7 +203,7 @@ describe("writeReport(terminal, outputs, report)", () => {
     const objects = [review(text, "denied", message({ message: text, place }))];
     for (const format of ["text", "json", "sarif", "junit"]) {
       const terminal = createTestTerminal();
-      await writeReport(terminal, parseOutput(format), { objects, notes: [], errors: [] });
+      await writeReport(terminal, parseOutput(format), { objects, unchecked: [], notes: [], errors: [] });
       expect(terminal.out(), format)
         .to.include("stop-commands")
         .and.not.match(/##\w*\[/);

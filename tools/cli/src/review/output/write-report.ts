@@ -86,5 +86,6 @@ function relativizePaths(report: ReviewReport, { cwd, env }: Terminal): ReviewRe
     return { ...object, place: relativize(object.place), messages };
   });
   const errors = report.errors.map((error) => ({ ...error, place: relativize(error.place) }));
-  return { ...report, objects, errors };
+  const unchecked = report.unchecked.map((gap) => ({ ...gap, place: relativize(gap.place) }));
+  return { ...report, objects, unchecked, errors };
 }

@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "@gatewright/core";
+import type { AdmissionObject } from "@gatewright/core";
 import { isRecord, toCompactObject } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { decode } from "./shapes.ts";
@@ -23,10 +23,10 @@ export function getVersionSchema(definition: unknown, version: string): unknown 
  * Source: apiextensions-apiserver/pkg/apiserver/schema/{defaulting,pruning}/algorithm.go
  * @internal
  */
-export function applySchemaDefaults(object: KubernetesObject, schema: unknown): KubernetesObject {
+export function applySchemaDefaults(object: AdmissionObject, schema: unknown): AdmissionObject {
   const root = isRecord(schema) ? schema : { [PRESERVE_UNKNOWN_FIELDS]: true };
   // Like an embedded resource, the root has `apiVersion`, `kind` and `metadata` even if its schema doesn't list them.
-  return applySchema(object, { ...root, [EMBEDDED_RESOURCE]: true }) as KubernetesObject;
+  return applySchema(object, { ...root, [EMBEDDED_RESOURCE]: true }) as AdmissionObject;
 }
 
 function applySchema(value: unknown, schema: unknown, { isInPreservedList = false } = {}): unknown {

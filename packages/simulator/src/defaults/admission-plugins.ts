@@ -1,5 +1,5 @@
 /** Simulates the API server's built-in admission plugins that mutate new objects. */
-import { clone, type KubernetesObject } from "@gatewright/core";
+import { type AdmissionObject, clone } from "@gatewright/core";
 import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
 import { asRecords, type Fields, getContainers } from "./fields.ts";
 
@@ -23,9 +23,9 @@ type ObjectsByName = ReadonlyMap<unknown, Fields>;
  *
  * Source: kubernetes/plugin/pkg/admission
  */
-export function runAdmissionPlugins(object: KubernetesObject, list: ListObjects): void {
+export function runAdmissionPlugins(object: AdmissionObject, list: ListObjects): void {
   const type = `${object.apiVersion} ${object.kind}`;
-  const spec = asObject(object.spec);
+  const spec = asObject(object["spec"]);
   const { uid, namespace, annotations = {} } = object.metadata ?? {};
   // An object from a cluster has a uid, and a Pod also has a priority. Skip it, because a webhook may have removed what
   // the admission plugins added, and the classes may be newer than the object.
@@ -100,11 +100,11 @@ function setPriority(spec: Fields, classes: ObjectsByName): void {
  * Returns a new Pod after the second run of the admission plugin ServiceAccount, which mounts the token into the
  * containers that webhooks have added. Returns Pods without a token volume, and other objects, unchanged.
  */
-export function mountTokenAgain(object: KubernetesObject): KubernetesObject {
+export function mountTokenAgain(object: AdmissionObject): AdmissionObject {
   const isPod = object.apiVersion === "v1" && object.kind === "Pod";
-  if (!isPod || findTokenVolume(asObject(object.spec)) === undefined) return object;
+  if (!isPod || findTokenVolume(asObject(object["spec"])) === undefined) return object;
   const pod = clone(object);
-  mountToken(asObject(pod.spec));
+  mountToken(asObject(pod["spec"]));
   return pod;
 }
 

@@ -1,4 +1,4 @@
-import { clone, type KubernetesObject } from "@gatewright/core";
+import { type AdmissionObject, clone } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isRecord, NAME_LABEL, setPodOnlyDefaults } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { type ListObjects, runAdmissionPlugins } from "./admission-plugins.ts";
@@ -34,12 +34,12 @@ const IMAGE = (() => {
  * and without unknown fields. Leaves out defaults that differ between clusters, such as those of a LimitRange.
  * @internal
  */
-export function applyDefaults(object: KubernetesObject): KubernetesObject {
+export function applyDefaults(object: AdmissionObject): AdmissionObject {
   return applyClusterDefaults(object, () => new Map());
 }
 
 /** Like `applyDefaults`, but also with the values from ServiceAccounts and from classes, such as StorageClasses. */
-export function applyClusterDefaults(object: KubernetesObject, list: ListObjects): KubernetesObject {
+export function applyClusterDefaults(object: AdmissionObject, list: ListObjects): AdmissionObject {
   const copy = applyFieldDefaults(object);
   runAdmissionPlugins(copy, list);
   return copy;
@@ -49,7 +49,7 @@ export function applyClusterDefaults(object: KubernetesObject, list: ListObjects
  * Like `applyDefaults`, but without the built-in admission plugins. The API server does this after each patch.
  * @internal
  */
-export function applyFieldDefaults(object: KubernetesObject): KubernetesObject {
+export function applyFieldDefaults(object: AdmissionObject): AdmissionObject {
   const type = `${object.apiVersion} ${object.kind}`;
   const table = OBJECTS[type];
   const copy = decodeObject(object);
@@ -60,18 +60,18 @@ export function applyFieldDefaults(object: KubernetesObject): KubernetesObject {
     setDefaults(copy, table);
   }
   addEmptyFields(copy, type);
-  return copy as unknown as KubernetesObject;
+  return copy;
 }
 
 /** Returns whether the API server decodes two objects to the same value. For example, `labels: {}` equals no labels. */
-export function isSameWhenDecoded(a: KubernetesObject, b: KubernetesObject): boolean {
+export function isSameWhenDecoded(a: AdmissionObject, b: AdmissionObject): boolean {
   return isEqualData(decodeObject(a), decodeObject(b));
 }
 
 /** Returns a copy of an object as the API server has it after decoding. Custom resources stay as they are written. */
-function decodeObject(object: KubernetesObject): Fields {
+function decodeObject(object: AdmissionObject): Fields {
   // The object of a recorded review can lack any field.
-  const { apiVersion = "", kind, metadata } = object as Partial<KubernetesObject>;
+  const { apiVersion = "", kind, metadata } = object;
   const type = `${apiVersion} ${kind}`;
   if (getShapes(type) !== undefined) return decode(object, type) as Fields;
   const isBuiltIn = metadata !== undefined && !isCustomGroup(apiVersion.split("/")[0] ?? "");

@@ -5,13 +5,13 @@
  */
 import { type AdmissionObject, type AdmissionRequest, clone } from "@gatewright/core";
 import { isEqualData, isRecord, NAME_LABEL, parseQuantity } from "@gatewright/core/k8s";
+import { setStoredVersions, TEMPLATE_GENERATION_ANNOTATION } from "../defaults/defaults.ts";
+import { OBJECTS } from "../defaults/defaults-table.ts";
+import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "../defaults/fields.ts";
+import { findCrdVersion } from "../defaults/schema-defaults.ts";
+import { addEmptyFields, getShapes } from "../defaults/shapes.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "../objects/unstructured.ts";
-import { setStoredVersions, TEMPLATE_GENERATION_ANNOTATION } from "./defaults.ts";
-import { OBJECTS } from "./defaults-table.ts";
-import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "./fields.ts";
-import { findCrdVersion } from "./schema-defaults.ts";
-import { addEmptyFields, getShapes } from "./shapes.ts";
 import { toValidatingRequest } from "./validating-request.ts";
 
 /** The built-in kinds that have a `metadata.generation`. All custom resources have one. */
@@ -50,17 +50,13 @@ const SCHEDULING_GATED_CONDITION = {
 export function prepareRequest(mutated: AdmissionRequest, objects: ClusterObjects): AdmissionRequest {
   const request = toValidatingRequest(mutated);
   const { resource, subResource, oldObject } = request;
-  if (request.object === null || request.operation === "CONNECT") return request;
+  if (request.object === null || subResource !== undefined) return request;
   const { apiVersion, kind = "" } = request.object;
   const type = `${apiVersion} ${kind}`;
-  const definition = objects.get("CustomResourceDefinition", "", `${resource.resource}.${resource.group}`)?.object;
+  const definition = objects.getDefinition(resource);
   // Reset the status if only the status subresource may write it. Without the CRD, this is unknown, so keep it.
   const hasBuiltinStatus = type in OBJECTS && getShapes(type)?.has("status");
   const hasCustomStatus = getPath(findCrdVersion(definition, resource.version), "subresources", "status") !== undefined;
-  if (subResource === "status" && hasCustomStatus && oldObject !== null) {
-    return { ...request, object: withStatusOf(request.object, oldObject) };
-  }
-  if (subResource !== undefined) return request;
   const object: Fields = clone(request.object);
   if (hasBuiltinStatus || hasCustomStatus) {
     object["status"] = clone(oldObject === null ? OBJECTS[type]?.["status"] : oldObject["status"]);
@@ -76,19 +72,6 @@ export function prepareRequest(mutated: AdmissionRequest, objects: ClusterObject
     setNextGeneration(object, oldObject);
   }
   return { ...request, object };
-}
-
-/**
- * Returns a custom resource after a write to its `status` subresource, which changes only that and `managedFields`.
- *
- * Source: `statusStrategy` in apiextensions-apiserver/pkg/registry/customresource
- */
-function withStatusOf({ metadata, status }: AdmissionObject, oldObject: AdmissionObject): AdmissionObject {
-  const managedFields = getPath(metadata, "managedFields");
-  const newMetadata = { ...oldObject.metadata, ...(managedFields !== undefined && { managedFields }) };
-  const object: Fields = clone({ ...oldObject, metadata: newMetadata, status });
-  if (status === undefined) delete object["status"];
-  return object;
 }
 
 function setNextGeneration(object: Fields, oldObject: AdmissionObject): void {

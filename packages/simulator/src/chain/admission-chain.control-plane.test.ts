@@ -4,7 +4,8 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { isDeepStrictEqual } from "node:util";
 import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatewright/core";
-import { createRequest } from "@gatewright/core/k8s";
+import { createRequest, getAttributes, matchesRule } from "@gatewright/core/k8s";
+import { ALLOWED, type Reviewer } from "@gatewright/core/review";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import * as fc from "fast-check";
@@ -20,11 +21,18 @@ import {
   namespaces,
   types,
 } from "../../test/generated-requests.ts";
-import { type Behavior, getPatch, mutatingWebhook, validatingWebhook } from "../../test/generated-webhooks.ts";
-import { type Interceptor, parseInterceptors } from "../match/interceptors.ts";
+import {
+  type Behavior,
+  getPatch,
+  isDenied,
+  mutatingWebhook,
+  validatingWebhook,
+} from "../../test/generated-webhooks.ts";
+import { applyDefaults } from "../defaults/defaults.ts";
+import { getPhase, parseWebhooks } from "../match/interceptors.ts";
 import { indexClusterObjects } from "../objects/cluster-objects.ts";
-import { applyDefaults } from "./defaults.ts";
-import { dispatchRequest } from "./dispatch-request.ts";
+import { asAdmissionObject } from "../objects/source-object.ts";
+import { createAdmissionChain } from "./admission-chain.ts";
 
 const SEED = Number(process.env["SIMULATOR_SEED"] ?? 49);
 const ROUNDS = 80;
@@ -87,7 +95,21 @@ function sortCalls(calls: readonly Call[]): Call[] {
 
 const getBehavior = (webhook: string) => webhook.split(".")[0] as Behavior;
 
-describe("dispatchRequest(request, options), compared with a real API server", () => {
+function createReviewer(name: string, phase: string): Reviewer {
+  const behavior = getBehavior(name);
+  return {
+    endpoint: { name, phase, plugins: [name] } as unknown as Reviewer["endpoint"],
+    select: () => [{ name, enforcement: "enforce" }],
+    async review(request) {
+      if (behavior === "fail") return { ...ALLOWED, kind: "error" };
+      return isDenied(behavior, request)
+        ? { ...ALLOWED, kind: "deny" }
+        : { ...ALLOWED, patch: getPatch(name, behavior, request) };
+    },
+  };
+}
+
+describe("the admission chain, compared with a real API server", () => {
   const { pem: cert, key } = build({ extensions: [altNames("127.0.0.1")] });
   /** The calls for the current request of each user. */
   const received = new Map<string | undefined, Call[]>();
@@ -102,7 +124,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       const patch = getPatch(webhook, behavior, request);
       const response = {
         uid: request.uid,
-        allowed: behavior !== "deny",
+        allowed: !isDenied(behavior, request),
         ...(patch.length > 0 && { patchType: "JSONPatch", patch: btoa(JSON.stringify(patch)) }),
       };
       return outgoing.setHeader("content-type", "application/json").end(JSON.stringify({ ...envelope, response }));
@@ -174,7 +196,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
   });
 
   /** Replaces the webhook configurations, and waits until the API server uses all of them. */
-  async function register(round: number, { webhooks }: Round): Promise<Interceptor[]> {
+  async function register(round: number, { webhooks }: Round) {
     const entry = (name: string, fields: object) => ({
       name,
       clientConfig: {
@@ -213,7 +235,9 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       return markers.every((marker) => calls.some(({ webhook }) => webhook === marker));
     };
     await waitUntil(probe, { what: `the webhooks of round ${round}`, intervalMs: 5 });
-    return parseInterceptors(configurations.map((object) => ({ object })));
+    const parsed = parseWebhooks(configurations);
+    const reviewers = parsed.map((webhook) => createReviewer(webhook.name, getPhase(webhook)));
+    return { webhooks: parsed, chain: createAdmissionChain(configurations, reviewers) };
   }
 
   /** Returns a generated request as an HTTP request, and as the input of the simulator. */
@@ -238,7 +262,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       resource: `${type.apiVersion}/${type.resource}`,
       subResource,
       ...(!isNew && { name, namespace }),
-      object: object && applyDefaults(object),
+      object: object && applyDefaults(asAdmissionObject(object)),
       oldObject: operation === "UPDATE" || operation === "DELETE" ? old : null,
       userInfo: { username: user, groups: [...USERS[user], "system:authenticated"] },
       dryRun: operation !== "CONNECT",
@@ -249,7 +273,11 @@ describe("dispatchRequest(request, options), compared with a real API server", (
     return { request, send: () => plane.request(`${path}?${query}`, { method, body, user }) };
   }
 
-  async function compare(interceptors: readonly Interceptor[], generated: GeneratedRequest, user: keyof typeof USERS) {
+  async function compare(
+    { webhooks, chain }: Awaited<ReturnType<typeof register>>,
+    generated: GeneratedRequest,
+    user: keyof typeof USERS,
+  ) {
     const { request, send } = prepare(generated, user);
     const calls: Call[] = [];
     received.set(user, calls);
@@ -257,35 +285,31 @@ describe("dispatchRequest(request, options), compared with a real API server", (
     // The Pods have no node, so an admitted `exec` fails afterwards.
     const isAllowed = status < 300 || text.includes("does not have a host assigned");
     const hasObject = isAllowed && request.object?.metadata !== undefined && request.subResource !== "eviction";
-    const simulation = await dispatchRequest(request, {
-      interceptors,
-      objects,
-      hasDefaults: true,
-      async call({ interceptor, request: sent, match, isReinvocation }) {
-        const behavior = getBehavior(interceptor.name);
-        const isRejected = behavior === "deny" || (behavior === "fail" && interceptor.failurePolicy === "Fail");
-        const effect = isRejected ? ("rejected" as const) : getPatch(interceptor.name, behavior, sent);
-        return {
-          effect,
-          call: summarizeCall(interceptor.name, sent),
-          isReinvocation,
-          isCertain: match.answer === "yes",
-        };
-      },
-    });
-    const { responses, conditionError } = simulation;
+    // As in a test, where only `apiVersion` changes, and as in `gatewright review`, which doesn't guess.
+    const simulation = await chain(request, { objects, assumesSameFields: true, validates: true });
+    const offline = await chain(request, { objects, unknown: ["missing-fields"] });
+    const usesOwnVersion = (name: string) =>
+      webhooks.some(
+        (webhook) => webhook.name === name && webhook.rules.some((rule) => matchesRule(rule, getAttributes(request))),
+      );
     const real = {
       calls: sortCalls(calls),
       isAllowed,
       isConditionError: text.includes("resulted in error"),
       isCertain: true,
+      isRightOffline: true,
       object: hasObject && summarizeObject(body),
     };
     const simulated = {
-      calls: sortCalls(responses.map(({ call }) => call)),
-      isAllowed: conditionError === undefined && responses.every(({ effect }) => effect !== "rejected"),
-      isConditionError: conditionError !== undefined,
-      isCertain: responses.every(({ isCertain }) => isCertain),
+      calls: sortCalls(simulation.calls.map((call) => summarizeCall(call.endpoint.name, call.request))),
+      isAllowed: simulation.verdict === "allowed",
+      isConditionError: simulation.rejection !== undefined,
+      isCertain: simulation.unchecked.length === 0 && simulation.calls.every(({ uncertainty }) => !uncertainty),
+      // The verdict is the cluster's, or it's unchecked because a webhook selects another version.
+      isRightOffline:
+        offline.verdict === "unchecked"
+          ? offline.unchecked.some(({ reason, endpoint }) => reason === "conversion" && !usesOwnVersion(endpoint.name))
+          : (offline.verdict === "allowed") === isAllowed,
       object: hasObject && summarizeObject(simulation.object),
     };
     const features = {
@@ -293,10 +317,12 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       called: calls.length > 0,
       notCalled: calls.length === 0,
       severalMutating: calls.filter(({ webhook }) => isMutating(webhook)).length > 1,
-      reinvoked: responses.some(({ isReinvocation }) => isReinvocation),
+      reinvoked: simulation.calls.some(({ isReinvocation }) => isReinvocation),
       converted: calls.some(({ resource }) => !isDeepStrictEqual(resource, request.resource)),
       changed: hasObject && simulation.patch.length > 0,
       rejected: !isAllowed,
+      discarded: simulation.discarded.length > 0,
+      unchecked: offline.verdict === "unchecked",
       conditionError: real.isConditionError,
       ...Object.fromEntries(simulation.skipped.map(({ field }) => [field, true])),
       [request.operation]: calls.length > 0,
@@ -311,7 +337,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
     const differences: Awaited<ReturnType<typeof compare>>[] = [];
     const rounds = await fc.sample<Round>(generatedRound, { seed: SEED, numRuns: ROUNDS, plugins: [fc.unbiased()] });
     for (const [index, round] of rounds.entries()) {
-      const interceptors = await register(index, round);
+      const registered = await register(index, round);
       const sendAll = async (user: keyof typeof USERS, position: number) => {
         for (const generated of round.requests.slice(position * REQUESTS_PER_USER).slice(0, REQUESTS_PER_USER)) {
           // Only the administrator may write webhook configurations.
@@ -319,7 +345,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
           const sent = isPermitted
             ? generated
             : (round.requests.find(({ type }) => type.isNamespaced) as GeneratedRequest);
-          const result = await compare(interceptors, sent, user);
+          const result = await compare(registered, sent, user);
           if (!isDeepStrictEqual(result.simulated, result.real)) differences.push(result);
           for (const [name, has] of Object.entries(result.features)) counts[name] = (counts[name] ?? 0) + Number(has);
         }
@@ -350,6 +376,8 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       DELETE: 200,
       CONNECT: 5,
       subresource: 100,
+      discarded: 20,
+      unchecked: 10,
     };
     for (const [name, minimum] of Object.entries(minimums)) expect(counts[name], name).to.be.at.least(minimum);
   });

@@ -13,11 +13,12 @@ export function toPointer(field: string): string {
 
 /** Converts a JSON pointer to the path of a field, such as `metadata.labels[example.com/team]`. */
 export function toField(pointer: string): string {
-  return pointer
-    .split("/")
-    .slice(1)
-    .map(jsonPatch.unescapePathComponent)
-    .map((key) => (IDENTIFIER.test(key) ? `.${key}` : `[${key}]`))
+  return formatField(pointer.split("/").slice(1).map(jsonPatch.unescapePathComponent));
+}
+
+export function formatField(keys: readonly (string | number)[]): string {
+  return keys
+    .map((key) => (IDENTIFIER.test(String(key)) ? `.${key}` : `[${key}]`))
     .join("")
     .replace(/^\./, "");
 }

@@ -1,0 +1,80 @@
+/** Finds common errors for which the API server rejects an object. Plugins would allow such objects, or throw. */
+import { type AdmissionObject, builtinResources } from "@gatewright/core";
+import { getPlural, isRecord, KUBERNETES_VERSION } from "@gatewright/core/k8s";
+import { getTemplatePath } from "../defaults/defaults.ts";
+import { OBJECTS } from "../defaults/defaults-table.ts";
+import { toApiVersion } from "../objects/api-names.ts";
+import { asArray, getPath } from "../objects/unstructured.ts";
+import { checkFields } from "./check-fields.ts";
+
+/** Matches what can be a kind or an `apiVersion`, or has a variable. */
+const TYPE_NAME = /^[\w./-]+$|\$/;
+
+const BUILTIN_TYPES = new Map(Object.keys(OBJECTS).map((type) => [type.toLowerCase(), type]));
+
+export interface ManifestIssue {
+  readonly field: string;
+  readonly message: string;
+}
+
+/** SOPS can replace any value by a string, and the object is decrypted before it's applied. */
+const isEncrypted = (object: AdmissionObject): boolean => "sops" in object;
+
+export function findManifestIssue(object: AdmissionObject): ManifestIssue | undefined {
+  const { apiVersion = "", kind = "" } = object;
+  for (const [field, value] of Object.entries({ apiVersion, kind })) {
+    if (!TYPE_NAME.test(value) && !isEncrypted(object))
+      return { field, message: `${JSON.stringify(value)} is not a valid ${field}` };
+  }
+  const removal = describeRemovedVersion(apiVersion, kind);
+  if (removal !== undefined) return { field: "apiVersion", message: removal };
+  const type = `${apiVersion} ${kind}`;
+  const builtinType = BUILTIN_TYPES.get(type.toLowerCase());
+  // The kind differs from a built-in one only in case, as in `kind: deployment`.
+  if (builtinType !== undefined && builtinType !== type) {
+    return { field: "kind", message: `${apiVersion} has no kind ${kind}: use ${builtinType.split(" ")[1]}` };
+  }
+  for (const { field, typeError, isVariable } of isEncrypted(object) ? [] : checkFields(object)) {
+    // kustomize, and so Flux, turns the values of an object's own annotations into strings.
+    const isConverted = /^metadata\.annotations[.[]/.test(field);
+    if (typeError !== undefined && !isVariable && !isConverted) return { field, message: typeError };
+  }
+  return builtinType === undefined ? undefined : findMissingContainers(object, [...getTemplatePath(type), "spec"]);
+}
+
+function findMissingContainers(object: AdmissionObject, path: readonly string[]): ManifestIssue | undefined {
+  const spec = getPath(object, ...path);
+  if (!isRecord(spec) || typeof spec["containers"] === "string") return undefined;
+  const field = `${path.join(".")}.containers`;
+  const containers = asArray(spec["containers"]);
+  if (containers.length === 0) return { field, message: `${field} is required` };
+  const index = containers.indexOf(null);
+  return index === -1 ? undefined : { field: `${field}[${index}]`, message: `${field}[${index}] must be a map` };
+}
+
+/** Returns the first field that has a variable, such as `${TAG}`, with the remedy. */
+export function findVariable(object: AdmissionObject): ManifestIssue | undefined {
+  const field = isEncrypted(object) ? undefined : checkFields(object).find(({ isVariable }) => isVariable)?.field;
+  if (field === undefined) return undefined;
+  const remedy = "substitute it first, as in envsubst < FILE | gatewright review -, or with flux envsubst";
+  return { field, message: `${field} has a variable: ${remedy}` };
+}
+
+/**
+ * Returns an error message if Kubernetes no longer serves this version of a built-in resource, such as
+ * `extensions/v1beta1/ingresses`.
+ */
+function describeRemovedVersion(apiVersion: string, kind: string): string | undefined {
+  const [version = "", group = ""] = apiVersion.split("/").toReversed();
+  const isBuiltin = builtinResources.some((resource) => resource.group === group);
+  // The group `extensions` was removed entirely, so no built-in resource has it.
+  if (!isBuiltin && group !== "extensions") return undefined;
+  const plural = getPlural(kind);
+  const served = builtinResources.filter(({ resource }) => resource === plural);
+  if (served.some((resource) => resource.group === group && resource.versions.includes(version))) return undefined;
+  const replacement = served.find((resource) => resource.group === group) ?? served[0];
+  // Accept an unknown kind outside beta versions, because some distributions add resources such as `v1/templates`.
+  if (replacement === undefined && !version.includes("beta")) return undefined;
+  const hint = replacement === undefined ? "" : `: use ${toApiVersion(replacement.group, replacement.versions[0])}`;
+  return `Kubernetes ${KUBERNETES_VERSION} has no ${kind} in ${apiVersion}${hint}`;
+}
