@@ -5,10 +5,26 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readLicenses } from "@gatewright/ui/licenses";
-import { build } from "esbuild";
+import { build, type Plugin } from "esbuild";
 
 const source = join(import.meta.dirname, "page");
 const target = join(import.meta.dirname, "dist/page");
+
+/** Drops the unused modules of the other packages, and with them their imports of Node.js. */
+const withoutNode: Plugin = {
+  name: "without-node",
+  setup({ onResolve }) {
+    onResolve({ filter: /^(?:node:|koa$|@koa\/|@peculiar\/|pino$|@prometheus-io\/|reflect-metadata$)/ }, () => ({
+      external: true,
+      sideEffects: false,
+    }));
+    onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir, kind }) => {
+      if (resolveDir.includes("node_modules")) return undefined;
+      // esbuild would write a chunk for a dynamic import even if the code around it is unused.
+      return { path: join(resolveDir, path), sideEffects: false, external: kind === "dynamic-import" };
+    });
+  },
+};
 
 const { metafile, outputFiles } = await build({
   absWorkingDir: import.meta.dirname,
@@ -22,8 +38,12 @@ const { metafile, outputFiles } = await build({
   metafile: true,
   write: false,
   logLevel: "warning",
+  plugins: [withoutNode],
 });
-const inputs = Object.keys(metafile.inputs).map((file) => join(import.meta.dirname, file));
+const outputs = Object.values(metafile.outputs);
+const nodeImport = outputs.flatMap(({ imports }) => imports).find(({ external }) => external);
+if (nodeImport) throw new Error(`The inspector's page imports ${nodeImport.path}, which needs Node.js.`);
+const inputs = outputs.flatMap((output) => Object.keys(output.inputs)).map((file) => join(import.meta.dirname, file));
 const licenses = readLicenses(inputs);
 // Pairs of a file name and its content.
 const files = [

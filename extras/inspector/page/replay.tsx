@@ -25,7 +25,7 @@ interface ReplayProps {
   review: RecordedReview;
   /** The last replay. The parent holds it, so that it survives a switch to another tab. */
   result: ReplayResult | undefined;
-  onResult: (result: ReplayResult) => void;
+  onResult: (result: ReplayResult | undefined) => void;
 }
 
 /** Lets the user edit a recorded request and replay it as a dry run. */
@@ -41,6 +41,7 @@ export function Replay({ review, result, onResult }: ReplayProps) {
         const body: ReplayRequest = { id: review.id, request };
         onResult(await post<ReplayResult>("api/replay", body));
       }}
+      onError={() => onResult(undefined)}
     >
       <p class="hidden" role="status">
         {result && `The result of the changed request: ${resultNames[result.after.result]}`}

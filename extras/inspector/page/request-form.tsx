@@ -15,6 +15,9 @@ interface RequestFormProps {
   /** Whether the user writes a new request, for which the form also asks for the operation and the resource. */
   isNew?: boolean;
   onSubmit: (request: RecordedRequest) => Promise<void>;
+  /** Called if the YAML is invalid or `onSubmit` fails. */
+  onError?: () => void;
+  /** The result of the last submission. It's hidden after an error, because it belongs to an earlier text. */
   children?: ComponentChildren;
 }
 
@@ -112,7 +115,7 @@ function useDraftEditor(request: RecordedRequest, field: string) {
 
 /** A form for editing the user and the object of a request. */
 export function RequestForm(props: RequestFormProps) {
-  const { request, field = "", submitLabel, isNew, onSubmit, children } = props;
+  const { request, field = "", submitLabel, isNew, onSubmit, onError, children } = props;
   const { form, editorContainer, editor, draft } = useDraftEditor(request, field);
   const [errorMessage, setErrorMessage] = useState("");
   const [isBusy, setIsBusy] = useState(false);
@@ -121,7 +124,6 @@ export function RequestForm(props: RequestFormProps) {
     event.preventDefault();
     if (editor.current === null || form.current === null || isBusy) return;
     const { user, groups, operation = "", resource = "" } = readValues(form.current);
-    setErrorMessage("");
     setIsBusy(true);
     try {
       const object = parseYaml(editor.current.state.doc.toString()) as RecordedRequest["object"];
@@ -133,7 +135,9 @@ export function RequestForm(props: RequestFormProps) {
         groups: groups.split(/[\s,]+/).filter(Boolean),
       };
       await onSubmit({ ...changed, userInfo });
+      setErrorMessage("");
     } catch (error) {
+      onError?.();
       setErrorMessage((error as Error).message);
     } finally {
       setIsBusy(false);
@@ -177,7 +181,7 @@ export function RequestForm(props: RequestFormProps) {
       <button type="submit" class="primary" disabled={isBusy} title="Ctrl+Enter">
         {submitLabel}
       </button>
-      {children}
+      {!errorMessage && children}
     </form>
   );
 }

@@ -36,10 +36,24 @@ describe("toYamlLines(value)", () => {
 describe("parseYaml(text)", () => {
   it("reads the same values as kubectl", () => {
     expect(parseYaml("defaultMode: 0644")).to.deep.equal({ defaultMode: 420 });
+    expect(parseYaml("[2027-01-05, 2027-01-05T10:00:00Z, 12:30, 1:30.5, 0o17, 1e3, yes]")).to.deep.equal([
+      "2027-01-05",
+      "2027-01-05T10:00:00Z",
+      "12:30",
+      "1:30.5",
+      15,
+      1000,
+      true,
+    ]);
+  });
+
+  it("names the line of an error, and rejects a second document", () => {
+    expect(() => parseYaml("a: 1\nb: c: d")).to.throw("line 2, column 4: invalid YAML");
+    expect(() => parseYaml("a: 1\n---\nb: 2")).to.throw("expected one object, but found 2");
   });
 
   it("reads the values that toYaml() has written", () => {
-    const texts = ["yes", "0644", "null", "1e3", "~", "", "a\nb\n", "2026-12-21T15:35:25Z", "1:30"];
+    const texts = ["yes", "0644", "null", "1e3", "~", "", "a\nb\n", "2026-12-21T15:35:25Z", "1:30", "0o17", "0X1F"];
     expect(parseYaml(toYaml(texts))).to.deep.equal(texts);
   });
 });

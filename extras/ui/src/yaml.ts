@@ -1,6 +1,7 @@
+import { formatYaml, ManifestError, parseManifests } from "@gatewright/simulator/manifests";
 import { structuredPatch } from "diff";
 import { immutableJSONPatch, type JSONPatchOperation } from "immutable-json-patch";
-import { isMap, isSeq, LineCounter, type ParsedNode, parse, parseDocument, type Range, stringify, visit } from "yaml";
+import { isMap, isSeq, LineCounter, type ParsedNode, parseDocument, type Range, visit } from "yaml";
 
 /** A denial, warning or error of a plugin, as the pages show it. */
 export interface Finding {
@@ -28,16 +29,22 @@ export interface Hunk {
   readonly lines: readonly string[];
 }
 
-/** Use YAML 1.1 like kubectl, so that `0644` is an octal number and `yes` is `true`. */
-const YAML_VERSION = "1.1";
+export { formatYaml as toYaml };
 
-export function toYaml(value: unknown): string {
-  return stringify(value, { version: YAML_VERSION, aliasDuplicateObjects: false, lineWidth: 0 });
-}
-
-/** @throws Error with line and column */
+/**
+ * Reads one YAML document as kubectl does. Returns null if it's empty.
+ *
+ * @throws Error with line and column
+ */
 export function parseYaml(text: string): unknown {
-  return parse(text, { version: YAML_VERSION });
+  try {
+    const [first, ...others] = parseManifests("", text);
+    if (others.length > 0) throw new Error(`expected one object, but found ${others.length + 1}`);
+    return first?.object ?? null;
+  } catch (cause) {
+    if (!(cause instanceof ManifestError)) throw cause;
+    throw new Error(`line ${cause.place.line}, column ${cause.place.column}: ${cause.message}`, { cause });
+  }
 }
 
 /** Matches `[0]` or `["example.com/team"]` and captures the key inside, or matches a plain key such as `labels`. */
@@ -57,10 +64,10 @@ export interface YamlListing {
 
 /** Serializes a value as YAML, and splits each line around its key for highlighting. */
 export function toYamlLines(value: unknown): YamlListing {
-  const text = toYaml(value);
+  const text = formatYaml(value);
   const counter = new LineCounter();
   const document = parseDocument(text, {
-    version: YAML_VERSION,
+    schema: "failsafe",
     lineCounter: counter,
     // Skip the check for duplicates, which would take a minute for 30,000 keys.
     uniqueKeys: false,
@@ -127,7 +134,7 @@ export function applyPatch(object: unknown, patch: readonly { op: string; path: 
 
 /** Returns the hunks of a diff between the YAML of two objects, or `undefined` if there are too many changes. */
 export function diffYaml(before: unknown, after: unknown): Hunk[] | undefined {
-  const patch = structuredPatch("", "", toYaml(before), toYaml(after), "", "", {
+  const patch = structuredPatch("", "", formatYaml(before), formatYaml(after), "", "", {
     context: 3,
     // Give up on very different texts, because comparing them takes quadratic time.
     maxEditLength: 2000,
