@@ -35,7 +35,7 @@ const STORED_SECRET = {
 const chatty = definePlugin({
   name: "chatty",
   validate: {
-    on: { "v1/pods": ["CREATE"], "v1/secrets": ["CREATE"] },
+    on: { "v1/pods": ["CREATE", "UPDATE"], "v1/secrets": ["CREATE", "UPDATE"] },
     async handle({ object }, { deny, log, warn }) {
       log.info({ got: object }, "a review");
       const all = JSON.stringify(object);
@@ -117,6 +117,78 @@ describe("recordReviews(options, record)", () => {
     for (const hidden of ["aHVudGVyMg", "hunter2"]) expect(ofSecret).not.to.include(hidden);
     for (const hidden of ["open-sesame", "managedFields"]) expect(ofPod).not.to.include(hidden);
     expect(ofPod).to.include('"name":"PASSWORD","value":"(removed)"');
+  });
+
+  it("marks the hidden values that an update changes, also after they have moved", async () => {
+    const update = async (kind: string, resource: string, before: object, after: object) => {
+      const { object: oldObject } = creates(kind, resource, before);
+      const [review] = await record({ ...creates(kind, resource, after), operation: "UPDATE", oldObject });
+      expect(JSON.stringify(review)).not.to.match(/first\d|second\d|b25lb25l|dHdvdHdv/);
+      expect(JSON.stringify(review?.request.oldObject)).not.to.include("(changed)");
+      return review?.request.object;
+    };
+    const secret = await update(
+      "Secret",
+      "secrets",
+      { data: { a: "b25lb25l", b: "b25lb25l" } },
+      { data: { a: "b25lb25l", b: "dHdvdHdv" } },
+    );
+    expect(secret?.["data"]).to.deep.equal({ a: "(removed)", b: "(changed)" });
+
+    const toSpec = (values: Record<string, string>, password: string) => ({
+      env: Object.entries(values).map(([name, value]) => ({ name, value })),
+      extraEnv: values,
+      args: [...Object.keys(values), `--password=${password}`],
+    });
+    const before = toSpec({ A: "first1", B: "first2" }, "first3");
+    const pod = await update(
+      "Pod",
+      "pods",
+      { spec: before },
+      { spec: toSpec({ C: "second1", A: "first1", B: "second2" }, "second3") },
+    );
+    expect(pod?.["spec"]).to.deep.equal(toSpec({ C: "(removed)", A: "(removed)", B: "(changed)" }, "(changed)"));
+  });
+
+  it("marks a hidden value that a mutator replaces, but not one that it moves", async () => {
+    const edits = definePlugin({
+      name: "edits",
+      mutate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object: { spec } }, { warn }) {
+          spec.containers?.[0]?.env?.splice(0, 1, { name: "A", value: "second1" });
+          spec.containers?.[1]?.env?.unshift({ name: "B", value: "second2" });
+          warn("set second1");
+        },
+      },
+    });
+    const container = { env: [{ name: "A", value: "first1" }] };
+    const pod = creates("Pod", "pods", { spec: { containers: [container, structuredClone(container)] } });
+    const [review] = await record(pod, edits(), "/mutate/objects.example.com");
+    expect(review?.patch).to.deep.include.members([
+      { op: "replace", path: "/spec/containers/0/env/0/value", value: "(mutated)" },
+      { op: "replace", path: "/spec/containers/1/env/0/value", value: "(removed)" },
+    ]);
+    expect(JSON.stringify(review)).not.to.match(/first\d|second\d/);
+  });
+
+  it("keeps keys, field paths and the request's attributes that contain a variable's value", async () => {
+    const message = "spec.securityContext and serviceAccountName need the label app.kubernetes.io/name";
+    const field = "spec.securityContext.sysctls[app.kubernetes.io/name]";
+    const denies = definePlugin({
+      name: "security",
+      validate: { on: { "v1/services": ["CREATE"] }, handle: (_request, { deny }) => deny(message, { field }) },
+    });
+    const metadata = { name: "one", labels: { "app.kubernetes.io/name": "web" } };
+    const spec = { serviceAccountName: "a", securityContext: {}, topologyKey: "kubernetes.io/hostname" };
+    const values = ["kubernetes", "service", "security", "services", "denial", "securityContext", "system"];
+    const env = values.map((value) => ({ name: "A", value }));
+    const userInfo = { username: "jane", groups: ["system:serviceaccounts"] };
+    const request = { ...creates("Service", "services", { metadata, spec, env }), userInfo };
+    const [review] = await record(request, denies());
+    const hiddenEnv = values.map(() => ({ name: "A", value: "(removed)" }));
+    expect(review?.request).to.deep.equal({ ...request, object: { ...request.object, env: hiddenEnv } });
+    expect(review?.findings).to.deep.equal([{ plugin: "security", kind: "denial", message, field }]);
   });
 
   it("removes what a plugin keeps of a Secret, in any form", async () => {

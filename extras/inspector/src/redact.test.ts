@@ -76,6 +76,60 @@ describe("createRedactor()", () => {
     });
   });
 
+  it("removes environment variables in the forms of custom resources and Helm values", () => {
+    const toForms = (value: unknown, text: string) => [
+      { A: value, kind: value, name: value, group: { B: value }, C: { value } },
+      [{ name: "A", value }, { key: "B", value }, { C: value }, `D=${text}`, "ONLY_A_NAME"],
+    ];
+    const fields = [
+      "env",
+      "envs",
+      "extraEnv",
+      "extraEnvs",
+      "extraEnvVars",
+      "env_vars",
+      "environment",
+      "podEnvOverrides",
+    ];
+    for (const field of fields) {
+      for (const value of ["x", 1234, true]) {
+        const redacted = toForms(value, "x=y").map((form) => redact({ [field]: form }));
+        expect(redacted).to.deep.equal(toForms("(removed)", "(removed)").map((form) => ({ [field]: form })));
+      }
+      expect(redact({ [field]: "- name: A\n  value: x\n" })).to.deep.equal({ [field]: "(removed)" });
+      expect(redact("x", { at: ["spec", field, "A"] })).to.equal("(removed)");
+    }
+  });
+
+  it("keeps references, names of environments and the schema of a field called env", () => {
+    const valueFrom = { secretKeyRef: { name: "db", key: "url" } };
+    const value = {
+      labels: { env: "production" },
+      env: [{ name: "A", valueFrom }],
+      extraEnv: { A: { valueFrom } },
+      envFrom: [{ prefix: "A", secretRef: { name: "db" } }],
+      extraEnvVarsSecret: "db",
+      envoy: { logLevel: "info" },
+      openAPIV3Schema: { properties: { env: { type: "array" } } },
+    };
+    expect(redact(value)).to.deep.equal(value);
+  });
+
+  it("removes a plain word from within other words only if its variable's name suggests a secret", () => {
+    const { collect, redact: redactAll, redactField } = createRedactor();
+    const env = [
+      { name: "ROLE", value: "service" },
+      { name: "DB_PW", value: "sesame" },
+      { name: "A", value: "s3same" },
+    ];
+    collect({ env, sesameOil: 1 });
+    expect(redactAll('serviceName is service. "\\nservice" -psesame -ps3same')).to.equal(
+      'serviceName is (removed). "\\n(removed)" -p(removed) -p(removed)',
+    );
+    expect(redactAll({ sesameOil: 1, s3same: 2 })).to.deep.equal({ sesameOil: 1, "(removed)": 2 });
+    expect(redactField('sesame[sesameOil]["s3same"]')).to.equal('sesame[sesameOil]["(removed)"]');
+  });
+
   it("removes a secret with quotes and line breaks from JSON in other texts", () => {
     const { collect, redact: redactAll } = createRedactor();
     const key = '{ "key":\n"open-sesame" }';

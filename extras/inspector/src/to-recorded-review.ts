@@ -1,7 +1,22 @@
 import type { AdmissionRequest, Outcome, WebhookEndpoint } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
-import type { RecordedFinding, RecordedLine, RecordedPlugin, RecordedRead, RecordedReview } from "./recorded-review.ts";
-import { createRedactor, type Redactor, redactCachedSecret, redactPatch, withoutPublicFields } from "./redact.ts";
+import { markChanges } from "./mark-changes.ts";
+import type {
+  RecordedChange,
+  RecordedFinding,
+  RecordedLine,
+  RecordedPlugin,
+  RecordedRead,
+  RecordedReview,
+} from "./recorded-review.ts";
+import {
+  createRedactor,
+  getKeys,
+  type Redactor,
+  redactCachedSecret,
+  redactPatch,
+  withoutPublicFields,
+} from "./redact.ts";
 
 /** Maximum size of a recorded review as JSON, in characters. Larger ones are recorded without their objects. */
 const MAX_REVIEW_LENGTH = 1_000_000;
@@ -45,13 +60,16 @@ export function toRecordedReview(raw: RawReview): RecordedReview {
 }
 
 function redactReview({ endpoint, request, outcome, plugins, times }: RawReview): RecordedReview {
-  const { object, oldObject, ...attributes } = request;
   const isSecret = request.kind.kind === "Secret";
-  const { collect, redact } = createRedactor();
+  const { collect, redact, redactField } = createRedactor();
   const patchesByPlugin = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
 
+  const { object, oldObject, ...attributes } = request;
   collect(attributes);
   for (const candidate of [object, oldObject]) collect(candidate, isSecret);
+  for (const patch of patchesByPlugin.values()) {
+    for (const change of patch as readonly RecordedChange[]) collect(change.value, isSecret, getKeys(change));
+  }
   for (const { config } of plugins) collect(config);
   for (const read of plugins.flatMap(({ reads }) => reads)) {
     // A plugin can keep any part of a Secret under any name, so wrap the result in `data`, where all values are secret.
@@ -66,25 +84,39 @@ function redactReview({ endpoint, request, outcome, plugins, times }: RawReview)
     webhook: endpoint.name,
     result: getResult(outcome),
     ...times,
-    request: {
-      object: redact(object, isSecret),
-      oldObject: redact(oldObject, isSecret),
-      ...(redact(attributes) as Omit<AdmissionRequest, "object" | "oldObject">),
-    },
-    findings: redact(listFindings(outcome)),
+    request: redactRequest(request, redact),
+    findings: listFindings(outcome).map((finding) => ({
+      ...finding,
+      message: redact(finding.message),
+      ...(finding.field !== undefined && { field: redactField(finding.field) }),
+    })),
     patch: redactPatch(outcome.patch, isSecret, redact),
     plugins: plugins.map(({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
       const patch = patchesByPlugin.get(name);
       return {
         name,
         milliseconds,
-        log: redact(log),
+        log: log.map((line) => ({ ...redact(line), level: line.level })),
         reads: reads.map((read) => ({ ...read, result: redactReadResult(read, redact) })),
         ...(config !== undefined && { config: redact(config) }),
         ...(isPodTemplate && { isPodTemplate }),
         ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
       };
     }),
+  };
+}
+
+/** Redacts the parts of a request that users write. The others, such as the resource `services`, stay intact. */
+function redactRequest(request: AdmissionRequest, redact: Redactor["redact"]): AdmissionRequest {
+  const { object, oldObject, userInfo, options } = request;
+  const isSecret = request.kind.kind === "Secret";
+  const before = { raw: oldObject, redacted: redact(oldObject, isSecret) };
+  return {
+    ...request,
+    object: markChanges(before, { raw: object, redacted: redact(object, isSecret) }),
+    oldObject: before.redacted,
+    userInfo: redact(userInfo),
+    ...(options !== undefined && { options: redact(options) }),
   };
 }
 
