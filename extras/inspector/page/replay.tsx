@@ -21,11 +21,16 @@ function ReviewResult({ title, review }: { title: string; review: RecordedReview
   );
 }
 
+/** A replay, with the request as the user entered it. In `after`, its values are redacted again. */
+export interface Replayed extends ReplayResult {
+  readonly request: RecordedReview["request"];
+}
+
 interface ReplayProps {
   review: RecordedReview;
   /** The last replay. The parent holds it, so that it survives a switch to another tab. */
-  result: ReplayResult | undefined;
-  onResult: (result: ReplayResult | undefined) => void;
+  result: Replayed | undefined;
+  onResult: (result: Replayed | undefined) => void;
 }
 
 /** Lets the user edit a recorded request and replay it as a dry run. */
@@ -39,7 +44,7 @@ export function Replay({ review, result, onResult }: ReplayProps) {
       submitLabel="Replay as a dry run"
       onSubmit={async (request) => {
         const body: ReplayRequest = { id: review.id, request };
-        onResult(await post<ReplayResult>("api/replay", body));
+        onResult({ ...(await post<ReplayResult>("api/replay", body)), request });
       }}
       onError={() => onResult(undefined)}
     >

@@ -6,13 +6,12 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import type { RecordedReview } from "../src/recorded-review.ts";
 import { deniedPod } from "../test/sample-reviews.ts";
-import { toTestCases } from "./test-case.ts";
+import { createTestCases } from "./test-case.ts";
 
 const { connects, creates, deletes, updates, PluginTester } = testing;
 
 /** Runs the copied code as a user's test would. Returns each case with the plugin and list that its comment names. */
-function evaluate(review: RecordedReview) {
-  const code = toTestCases(review);
+function evaluate(code: string) {
   const names = Object.keys(testing).join(", ");
   const create = runInThisContext(`({ ${names} }) => [${code}]`) as (all: object) => { request: AdmissionRequest }[];
   const comments = [...code.matchAll(/the list "(\w+)" in the test of the plugin (\S+)/g)];
@@ -107,6 +106,90 @@ const label = definePlugin({
   },
 });
 
+const both = definePlugin({
+  name: "both",
+  reads: { "v1/namespaces": ({ metadata }) => metadata.name },
+  mutate: {
+    on: { "v1/pods": ["CREATE"] },
+    handle({ object: { spec } }, { warn, audit }) {
+      spec.subdomain ??= "shop";
+      warn("from the mutator\nin two lines");
+      audit("mutated", "yes");
+    },
+  },
+  validate: {
+    on: { "v1/pods": ["CREATE"] },
+    async handle({ object: { spec }, namespace }, { cluster, deny, audit }) {
+      audit("namespace", String(await cluster.get("v1/namespaces", namespace)));
+      if (!spec.subdomain) deny("not mutated");
+      if (spec.hostNetwork) deny("spec.hostNetwork is set", { field: "spec.hostNetwork" });
+      if (spec.priorityClassName === "low") deny("spec.priorityClassName is low", { field: "spec.priorityClassName" });
+    },
+  },
+});
+let callCount = 0;
+/** Does what the Pod's hostname says. */
+const moody = definePlugin({
+  name: "moody",
+  reads: { "v1/secrets": () => "a secret" },
+  writes: { "v1/configmaps": ["delete"] },
+  mutate: {
+    on: { "v1/pods": ["CREATE"] },
+    sideEffects: "NoneOnDryRun",
+    async handle({ object: { spec }, dryRun, namespace }, { cluster, deny, warn }) {
+      const [variable] = spec.containers?.[0]?.env ?? [];
+      if (spec.hostname === "retry") deny("not active yet", { retryAfterSeconds: 2 });
+      if (spec.hostname === "count") deny(`call ${callCount++}`);
+      if (spec.hostname === "fetch") throw new Error("fetch failed", { cause: new Error("refused") });
+      if (spec.hostname === "secret") await cluster.list("v1/secrets");
+      if (spec.hostname === "write" && !dryRun) await cluster.delete("v1/configmaps", "b", { namespace });
+      if (spec.hostname === "depends" && variable?.value === "debug-1") deny("no debugging");
+      if (spec.hostname === "quotes") deny(`A/B (${variable?.value}) is\nwrong`);
+      if (spec.hostname === "sets" && variable) {
+        variable.value = "info-1";
+        warn("now info-1");
+      }
+    },
+  },
+});
+const moodyPod = (hostname: string) =>
+  creates(pod({ hostname, containers: [{ name: "a", env: [{ name: "LEVEL", value: "debug-1" }] }] }));
+const owners = [{ apiVersion: "apps/v1", kind: "Deployment", name: "web", uid: "1", controller: true }];
+const replicaSet = { ...workload(pod()), kind: "ReplicaSet", metadata: { name: "web", ownerReferences: owners } };
+
+/** A name, a path, a request, and its expected case or a part of the reason why there is none. */
+const otherScenarios: [string, string, AdmissionRequest, string | RegExp][] = [
+  ["the mutation of an allowed Pod", "/mutate/both.example.com", creates(pod()), "both patches"],
+  ["the mutation of a denied Pod", "/mutate/both.example.com", creates(pod({ hostNetwork: true })), "both denies"],
+  ["the validation of a mutated Pod", "/check", creates(pod({ subdomain: "a" })), "both allows"],
+  ["the validation of a Pod without the mutation", "/check", creates(pod({ hostname: "a" })), "both patches"],
+  ["a Pod template that other plugins mutate", "/check", creates(workload(pod())), "both denies"],
+  [
+    "a Pod in kube-system",
+    "/mutate/both.example.com",
+    creates({ ...pod(), metadata: { name: "web", namespace: "kube-system" } }),
+    "both patches",
+  ],
+  ["a Deployment's ReplicaSet", "/check", creates(replicaSet), /no plugin reviewed/],
+  ["a large Pod", "/check", creates(pod({ hostname: "x".repeat(1_000_000) })), /without its objects/],
+  ...Object.entries({
+    retry: /asked the client to retry/,
+    count: /a replay gives another result/,
+    fetch: /outside its own code/,
+    secret: /read from the cluster is hidden/,
+    write: /wrote to the cluster/,
+    depends: /a value is hidden/,
+    quotes: "moody denies",
+    sets: "moody patches",
+    nothing: "moody allows",
+  }).map(([hostname, expected]): (typeof otherScenarios)[number] => [
+    `a plugin's behavior: ${hostname}`,
+    "/mutate/moody.example.com",
+    moodyPod(hostname),
+    expected,
+  ]),
+];
+
 /** The requests to record. Each expected case is a plugin, and the list of its suite that the case belongs in. */
 const scenarios = [
   {
@@ -187,6 +270,7 @@ const scenarios = [
     request: creates(pod()),
     expectedCases: ["priority patches"],
   },
+  ...otherScenarios.map(([name, path, request, expected]) => ({ name, path, request, expectedCases: [expected] })),
 ];
 
 // The reviews are recorded while this file loads, because the suites at its end are generated from them.
@@ -200,6 +284,13 @@ const webhooks = await createWebhooks(
           podTemplates: "warn",
           plugins: [limits({ containers: 1 }), owner(), priority({ name: "low" }), label()],
         },
+        "both.example.com": {
+          podTemplates: "deny",
+          paths: { mutate: "/mutate/both.example.com", validate: "/check" },
+          disableDefaultExclusions: ["kube-system"],
+          plugins: [both()],
+        },
+        "moody.example.com": { plugins: [moody()] },
         "unenforced.example.com": {
           enforcement: "warn",
           plugins: [limits({ containers: 0 }), priority({ name: "new" }), label()],
@@ -210,6 +301,7 @@ const webhooks = await createWebhooks(
           can: () => true,
           objects: [
             { apiVersion: "v1", kind: "Namespace", ...namespace },
+            { apiVersion: "v1", kind: "Secret", metadata: { name: "a", namespace: "team-a" } },
             { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "team-a" } },
           ],
         }),
@@ -218,10 +310,19 @@ const webhooks = await createWebhooks(
     (review) => recorded.push(review),
   ),
 );
-for (const { path, request } of scenarios) await webhooks.review(path, request);
+async function send(path: string, request: AdmissionRequest): Promise<RecordedReview> {
+  await webhooks.review(path, request);
+  return JSON.parse(JSON.stringify(recorded.pop())) as RecordedReview;
+}
+const copies: { name: string; cases: ReturnType<typeof evaluate>; reasons: readonly string[] }[] = [];
+for (const { name, path, request } of scenarios) {
+  const review = await send(path, request);
+  const { code, reasons } = await createTestCases(review, (to, sent) => send(to, { ...sent, dryRun: true }));
+  copies.push({ name, cases: evaluate(code), reasons });
+}
 await webhooks.close();
 
-describe("toTestCases(review)", () => {
+describe("createTestCases(review, send)", () => {
   const requests = {
     "a CREATE by a user with groups": creates(pod(), { user: "jane", groups: ["developers"] }),
     "an UPDATE of a subresource": updates(pod(), pod({ a: 1 }), { subResource: "status" }),
@@ -234,25 +335,27 @@ describe("toTestCases(review)", () => {
       { resource: "policies", namespace: "" },
     ),
   };
-  it("returns code that creates the recorded request", () => {
+  it("returns code that creates the recorded request", async () => {
     for (const [name, request] of Object.entries(requests)) {
-      const copy = evaluate(deniedPod({ request }))[0]?.testCase.request;
+      const review = deniedPod({ request });
+      const copy = evaluate((await createTestCases(review, async () => review)).code)[0]?.testCase.request;
       expect({ ...copy, uid: request.uid }, name).to.deep.equal(request);
     }
   });
 
-  it("returns a case for each plugin that denied, changed, warned or failed, otherwise for the first one", () => {
-    const actual = recorded.map((review, index) => ({
-      name: scenarios[index]?.name,
-      cases: evaluate(review).map(({ plugin, list }) => `${plugin} ${list}`),
-    }));
-    expect(actual).to.deep.equal(scenarios.map(({ name, expectedCases }) => ({ name, cases: expectedCases })));
-  });
+  for (const [index, { name, cases, reasons }] of copies.entries()) {
+    it(`returns the cases, or the reason why there are none, for ${name}`, () => {
+      const expected = scenarios[index]?.expectedCases ?? [];
+      const caseNames = cases.map(({ plugin, list }) => `${plugin} ${list}`);
+      expect(caseNames, reasons.join()).to.deep.equal(expected.filter((item) => typeof item === "string"));
+      expect(reasons.join()).to.match(expected.find((item) => item instanceof RegExp) ?? /^$/);
+    });
+  }
 });
 
 // These suites fail if a copied case does not pass with its plugin.
-for (const [name, plugin] of Object.entries({ limits, owner, priority, label })) {
-  const cases = recorded.flatMap((review) => evaluate(review)).filter((testCase) => testCase.plugin === name);
+for (const [name, plugin] of Object.entries({ limits, owner, priority, label, both, moody })) {
+  const cases = copies.flatMap((copy) => copy.cases).filter((testCase) => testCase.plugin === name);
   const suite: Record<string, object[]> = {};
   for (const { list, testCase } of cases) (suite[list] ??= []).push(testCase);
   const acceptedFindings = {

@@ -1,7 +1,8 @@
-import type { Logger, Plugin, ServerOptions } from "@gatewright/core";
-import { type AroundHandler, type AroundReview, wrapReads } from "@gatewright/core/review";
+import type { Plugin, ServerOptions } from "@gatewright/core";
+import type { AroundHandler, AroundReview } from "@gatewright/core/review";
 import { CpuBudget } from "./cpu-budget.ts";
-import type { RecordedLine, RecordedReview } from "./recorded-review.ts";
+import { createRecordingContext } from "./record-call.ts";
+import type { RecordedReview } from "./recorded-review.ts";
 import { type PluginCall, toRecordedReview, toShortReview } from "./to-recorded-review.ts";
 
 interface RunningReview {
@@ -9,6 +10,7 @@ interface RunningReview {
   readonly kind: string;
   /** The webhook's key in `ServerOptions.webhooks`. */
   readonly webhook: string;
+  readonly phase: RecordedReview["phase"];
   readonly plugins: PluginCall[];
 }
 
@@ -50,7 +52,8 @@ function createReviewHook(
     const time = new Date().toISOString();
     const startedAt = performance.now();
     if (isWithinBudget) {
-      running.set(request.uid, { kind: request.kind.kind, webhook: endpoint.configuredName ?? endpoint.name, plugins });
+      const webhook = endpoint.configuredName ?? endpoint.name;
+      running.set(request.uid, { kind: request.kind.kind, webhook, phase: endpoint.phase, plugins });
     }
     try {
       const outcome = await inner(review, next);
@@ -82,32 +85,36 @@ function createHandlerHook(
   inner: AroundHandler = (call, next) => next(call.context),
 ): AroundHandler {
   return (call, next) => {
-    const { plugin: name, request, context } = call;
+    const { plugin: name, phase, request, context } = call;
     const review = running.get(request.uid);
     if (review === undefined) return inner(call, next);
+    const plugin = findPlugin(webhooks, review.webhook, name);
+    const isPodTemplate = request.kind.kind !== review.kind;
+    const otherPhase = review.phase === "mutate" ? "validate" : "mutate";
     const pluginCall: PluginCall = {
       name,
-      config: getConfigToRecord(findPlugin(webhooks, review.webhook, name), context),
-      isPodTemplate: request.kind.kind !== review.kind,
+      phase,
+      config: getConfigToRecord(plugin, context),
+      isPodTemplate,
+      // Don't keep the requests of mutators, each of which has its own copy of the object.
+      templateRequest: isPodTemplate && phase === "validate" ? request : undefined,
+      otherPath:
+        plugin?.definition[otherPhase] &&
+        (webhooks[review.webhook]?.paths?.[otherPhase] ?? `/${otherPhase}/${review.webhook}`),
+      annotations: new Map(),
       milliseconds: 0,
       log: [],
       reads: [],
     };
     review.plugins.push(pluginCall);
     const startedAt = performance.now();
-    const contextWithLog = { ...context, log: createRecordingLogger(context.log, pluginCall.log) };
-    const recordingContext = wrapReads(contextWithLog, async (method, args, read) => {
-      const result = await read();
-      pluginCall.reads.push({ method, args, result });
-      return result;
-    });
     const stopTimer = (): void => {
       pluginCall.milliseconds = performance.now() - startedAt;
     };
     // Don't use `await`, so that a synchronous handler stays synchronous.
     let returned: unknown;
     try {
-      returned = inner({ ...call, context: recordingContext }, next);
+      returned = inner({ ...call, context: createRecordingContext(context, pluginCall) }, next);
     } finally {
       if (!(returned instanceof Promise)) stopTimer();
     }
@@ -125,42 +132,4 @@ function getConfigToRecord(plugin: Plugin | undefined, context: { readonly confi
   // A test case needs the input. The schema's output can have other keys, or not be JSON.
   const hasStandardSchema = plugin !== undefined && "~standard" in Object(plugin.definition.config);
   return hasStandardSchema ? plugin.config : context.config;
-}
-
-/** Wraps a logger so that it also appends every line to `lines`, regardless of the log level. */
-function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: object = {}): Logger {
-  const createMethod =
-    (level: RecordedLine["level"]): Logger["info"] =>
-    (first: object | string, message?: string) => {
-      const fields =
-        typeof first === "string" ? bindings : { ...bindings, ...(first instanceof Error ? { err: first } : first) };
-      const text = typeof first === "string" ? first : `${message}`;
-      lines.push({ level, message: text, fields: copyFields(fields) });
-      (log[level] as (...line: unknown[]) => void)(...(message === undefined ? [first] : [first, message]));
-    };
-  return {
-    debug: createMethod("debug"),
-    info: createMethod("info"),
-    warn: createMethod("warn"),
-    error: createMethod("error"),
-    child: (fields) => createRecordingLogger(log.child(fields), lines, { ...bindings, ...fields }),
-    isLevelEnabled: () => true,
-  };
-}
-
-/**
- * Copies the fields of a log line, because a mutator's object can't be read after its handler returns. Fields that
- * can't be serialized, such as circular ones, are returned as they are.
- */
-function copyFields(fields: object): object {
-  // Look at the original, because `value` is the result of `toJSON`, where axios includes the whole request.
-  function toText(this: Record<string, unknown>, key: string, value: unknown): unknown {
-    const original = this[key];
-    return original instanceof Error ? String(original) : value;
-  }
-  try {
-    return JSON.parse(JSON.stringify(fields, toText)) as object;
-  } catch {
-    return fields;
-  }
 }

@@ -28,8 +28,13 @@ const MAX_SHORT_TEXT_LENGTH = 1_000;
 /** What the recorder captures while a plugin's handler runs. */
 export interface PluginCall {
   readonly name: string;
+  readonly phase: RecordedPlugin["phase"];
   readonly config: unknown;
   readonly isPodTemplate: boolean;
+  readonly templateRequest: AdmissionRequest | undefined;
+  readonly otherPath: string | undefined;
+  readonly annotations: Map<string, string>;
+  testObstacle?: RecordedPlugin["testObstacle"];
   milliseconds: number;
   readonly log: RecordedLine[];
   readonly reads: RecordedRead[];
@@ -37,7 +42,7 @@ export interface PluginCall {
 
 /** A finished review that may still contain secrets. */
 export interface RawReview {
-  readonly endpoint: Pick<WebhookEndpoint, "path" | "phase" | "name">;
+  readonly endpoint: Pick<WebhookEndpoint, "path" | "phase" | "name" | "disableDefaultExclusions">;
   readonly request: AdmissionRequest;
   readonly outcome: Outcome;
   readonly plugins: readonly PluginCall[];
@@ -70,6 +75,11 @@ function redactReview({ endpoint, request, outcome, plugins, times }: RawReview)
   for (const patch of patchesByPlugin.values()) {
     for (const change of patch as readonly RecordedChange[]) collect(change.value, isSecret, getKeys(change));
   }
+  const hasMutatedTemplate = plugins.some(({ isPodTemplate, phase }) => isPodTemplate && phase === "mutate");
+  const templateRequest = hasMutatedTemplate
+    ? plugins.find((call) => call.templateRequest)?.templateRequest
+    : undefined;
+  collect(templateRequest);
   for (const { config } of plugins) collect(config);
   for (const read of plugins.flatMap(({ reads }) => reads)) {
     // A plugin can keep any part of a Secret under any name, so wrap the result in `data`, where all values are secret.
@@ -85,21 +95,31 @@ function redactReview({ endpoint, request, outcome, plugins, times }: RawReview)
     result: getResult(outcome),
     ...times,
     request: redactRequest(request, redact),
+    ...(templateRequest && { templateRequest: redactRequest(templateRequest, redact) }),
+    ...(endpoint.disableDefaultExclusions && { disableDefaultExclusions: endpoint.disableDefaultExclusions }),
     findings: listFindings(outcome).map((finding) => ({
       ...finding,
       message: redact(finding.message),
       ...(finding.field !== undefined && { field: redactField(finding.field) }),
     })),
     patch: redactPatch(outcome.patch, isSecret, redact),
-    plugins: plugins.map(({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
+    plugins: plugins.map((call): RecordedPlugin => {
+      const { name, phase, config, isPodTemplate, otherPath, annotations, milliseconds, log, reads } = call;
       const patch = patchesByPlugin.get(name);
+      const testObstacle = call.testObstacle ?? (hasOutsideError(outcome, name) ? "failure" : undefined);
+      // The response lacks the annotations of mutators that run in the validating phase.
+      const hasAnnotations = annotations.size > 0 && phase === endpoint.phase;
       return {
         name,
+        phase,
         milliseconds,
         log: log.map((line) => ({ ...redact(line), level: line.level })),
         reads: reads.map((read) => ({ ...read, result: redactReadResult(read, redact) })),
         ...(config !== undefined && { config: redact(config) }),
         ...(isPodTemplate && { isPodTemplate }),
+        ...(otherPath !== undefined && { otherPath }),
+        ...(testObstacle && { testObstacle }),
+        ...(hasAnnotations && { auditAnnotations: redact(Object.fromEntries(annotations)) }),
         ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
       };
     }),
@@ -118,6 +138,15 @@ function redactRequest(request: AdmissionRequest, redact: Redactor["redact"]): A
     userInfo: redact(userInfo),
     ...(options !== undefined && { options: redact(options) }),
   };
+}
+
+/** Returns whether a plugin has failed with anything but an error that its own code has created. */
+function hasOutsideError({ errors, unenforced }: Outcome, name: string): boolean {
+  return [...errors, ...unenforced.flatMap(({ error }) => error ?? [])].some(
+    ({ plugin, code, cause }) =>
+      plugin === name &&
+      (code !== "GW_PLUGIN_ERROR" || !(cause instanceof Error) || "cause" in cause || "syscall" in cause),
+  );
 }
 
 function isSecretRead({ args }: RecordedRead): boolean {
@@ -181,6 +210,7 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
     patch: [],
     plugins: plugins.map((plugin) => ({
       name: plugin.name,
+      phase: plugin.phase,
       milliseconds: plugin.milliseconds,
       log: [],
       reads: [],
