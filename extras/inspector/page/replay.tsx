@@ -1,4 +1,4 @@
-import { Findings, formatDuration, ResultIcon, resultNames } from "@gatewright/ui";
+import { Findings, formatDuration, JsonPatch, ResultIcon, resultNames } from "@gatewright/ui";
 import { applyPatch } from "@gatewright/ui/yaml";
 import { useEffect, useRef } from "preact/hooks";
 import type { ReplayRequest, ReplayResult } from "../src/api.ts";
@@ -17,6 +17,7 @@ function ReviewResult({ title, review }: { title: string; review: RecordedReview
       </h3>
       <Findings findings={findings} />
       {patch.length > 0 && <DiffView before={request.object} after={applyPatch(request.object, patch)} />}
+      {patch.length > 0 && <JsonPatch patch={patch} />}
     </section>
   );
 }
