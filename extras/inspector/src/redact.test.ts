@@ -126,6 +126,8 @@ describe("createRedactor()", () => {
     expect(redactAll('serviceName is service. "\\nservice" -psesame -ps3same')).to.equal(
       'serviceName is (removed). "\\n(removed)" -p(removed) -p(removed)',
     );
+    const paths = "sesameOil and spec.containers[0].sesameSeed";
+    expect(redactAll(paths)).to.equal(paths);
     expect(redactAll({ sesameOil: 1, s3same: 2 })).to.deep.equal({ sesameOil: 1, "(removed)": 2 });
     expect(redactField('sesame[sesameOil]["s3same"]')).to.equal('sesame[sesameOil]["(removed)"]');
   });
