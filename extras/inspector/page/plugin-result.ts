@@ -31,9 +31,7 @@ const TEMPLATE_PATH = /^spec\.(?:jobTemplate\.spec\.)?template\.(?=metadata|spec
 export function getPluginResult(review: RecordedReview, name: string, request = review.request): PluginResult {
   const calls = review.plugins.filter((call) => call.name === name);
   const isWorkload = calls.some(({ isPodTemplate }) => isPodTemplate);
-  const hasOtherMutator = review.plugins.some(
-    (call) => call.isPodTemplate && call.phase === "mutate" && call.name !== name,
-  );
+  const hasOtherMutator = review.plugins.some((call) => call.isTemplateMutator && call.name !== name);
   const usesPod = hasOtherMutator && isWorkload && calls.every(({ isPodTemplate }) => isPodTemplate);
   const pod = usesPod ? review.templateRequest : undefined;
   const toText = (text: string) => (pod ? text.replace(TEMPLATE_PATH, "") : text);

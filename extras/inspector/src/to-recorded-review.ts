@@ -28,7 +28,7 @@ const MAX_SHORT_TEXT_LENGTH = 1_000;
 /** What the recorder captures while a plugin's handler runs. */
 export interface PluginCall {
   readonly name: string;
-  readonly phase: RecordedPlugin["phase"];
+  readonly phase: RecordedReview["phase"];
   readonly config: unknown;
   readonly isPodTemplate: boolean;
   readonly templateRequest: AdmissionRequest | undefined;
@@ -111,12 +111,12 @@ function redactReview({ endpoint, request, outcome, plugins, times }: RawReview)
       const hasAnnotations = annotations.size > 0 && phase === endpoint.phase;
       return {
         name,
-        phase,
         milliseconds,
         log: log.map((line) => ({ ...redact(line), level: line.level })),
         reads: reads.map((read) => ({ ...read, result: redactReadResult(read, redact) })),
         ...(config !== undefined && { config: redact(config) }),
         ...(isPodTemplate && { isPodTemplate }),
+        ...(isPodTemplate && phase === "mutate" && { isTemplateMutator: true }),
         ...(otherPath !== undefined && { otherPath }),
         ...(testObstacle && { testObstacle }),
         ...(hasAnnotations && { auditAnnotations: redact(Object.fromEntries(annotations)) }),
@@ -210,7 +210,6 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
     patch: [],
     plugins: plugins.map((plugin) => ({
       name: plugin.name,
-      phase: plugin.phase,
       milliseconds: plugin.milliseconds,
       log: [],
       reads: [],

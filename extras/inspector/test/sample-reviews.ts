@@ -52,10 +52,9 @@ export function deniedPod(change: Partial<RecordedReview> = {}): RecordedReview 
     ],
     patch: [],
     plugins: [
-      { name: "no-host-network", phase: "validate", milliseconds: 0.3, log: [], reads: [] },
+      { name: "no-host-network", milliseconds: 0.3, log: [], reads: [] },
       {
         name: "namespace-quota",
-        phase: "validate",
         milliseconds: 2.1,
         log: [{ level: "info", message: "Quota checked", fields: { used: 3, limit: 10 } }],
         reads: [
