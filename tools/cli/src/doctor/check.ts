@@ -3,6 +3,7 @@ import { findMountedCertificates } from "./certificates.ts";
 import type { Location, Severity } from "./finding.ts";
 import { createInventory, type Inventory, type Snapshot } from "./inventory.ts";
 import { getLocation } from "./location.ts";
+import { type FindRejections, indexRejections } from "./outage/rejections.ts";
 import { createScenarios, type Scenario } from "./outage/scenarios.ts";
 import { getDisplayName, isWebhook, type Webhook } from "./webhooks.ts";
 
@@ -21,6 +22,7 @@ export interface CheckContext {
   readonly now: Date;
   /** The operations of the outage table, in the order in which a cluster recovers. */
   readonly scenarios: readonly Scenario[];
+  readonly findRejections: FindRejections;
 }
 
 /** Result of a check of `gatewright doctor`: a problem in one Kubernetes object. */
@@ -87,5 +89,6 @@ export function createCheckContext(snapshot: Snapshot): CheckContext {
     servedChains: findMountedCertificates(webhooks, objects),
     now: snapshot.now ?? new Date(),
     scenarios: createScenarios(webhooks, objects),
+    findRejections: indexRejections(webhooks, objects),
   };
 }

@@ -5,10 +5,12 @@ import {
   indexClusterObjects,
   type LabelMap,
   type NamedObject,
+  type Selector,
   type SourceObject,
   toSelector,
 } from "@gatewright/simulator";
 import { asArray, asNumber, asStringMap, asStrings, getPath } from "@gatewright/simulator/unstructured";
+import { createIndex } from "./create-index.ts";
 import type { Webhook } from "./webhooks.ts";
 
 const WORKLOAD_KINDS = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Pod"];
@@ -48,32 +50,45 @@ export interface Inventory extends ClusterObjects {
   knowsAllServices(namespace: string): boolean;
   /** Kinds that could not be read. */
   readonly unread: ReadonlySet<string>;
-  readonly workloads: readonly Workload[];
+  listWorkloads(namespaces: readonly string[]): Workload[];
+  /** Returns the workloads of a namespace whose pods match a selector. */
+  selectWorkloads(namespace: string, selector: Selector): Workload[];
+  listEndpointSlices(service: NamedObject): NamedObject[];
 }
 
 export function createInventory({ objects, complete, unread = new Set() }: Snapshot): Inventory {
   const index = indexClusterObjects({ objects, complete });
   const workloads = WORKLOAD_KINDS.flatMap((kind) => index.list(kind).map(toWorkload));
   const namespaces = new Set([...index.list("Service"), ...workloads].map(({ namespace }) => namespace));
+  const findSlices = createIndex(index.list("EndpointSlice"), ({ namespace, object }) => {
+    const service = getPath(object, "metadata", "labels", "kubernetes.io/service-name");
+    return typeof service === "string" ? [`${namespace}/${service}`] : [];
+  });
   return {
     ...index,
     knowsAllServices: (namespace) => !unread.has("Service") && (complete || namespaces.has(namespace)),
     unread,
-    workloads,
+    listWorkloads: createIndex(workloads, ({ namespace }) => [namespace]),
+    selectWorkloads: indexWorkloadLabels(workloads),
+    listEndpointSlices: ({ namespace, name }) => findSlices([`${namespace}/${name}`]),
   };
 }
 
-export function findEndpointSlices(
-  objects: Inventory,
-  { namespace, name }: Pick<NamedObject, "namespace" | "name">,
-): NamedObject[] {
-  return objects
-    .list("EndpointSlice")
-    .filter(
-      (slice) =>
-        slice.namespace === namespace &&
-        getPath(slice.object, "metadata", "labels", "kubernetes.io/service-name") === name,
-    );
+function indexWorkloadLabels(workloads: readonly Workload[]): Inventory["selectWorkloads"] {
+  const entries = workloads.flatMap((workload) => {
+    const labels = Object.entries(workload.labels).map(([key, value]) => `${key}=${value}`);
+    return ["", ...labels].map((label) => ({ key: `${workload.namespace} ${label}`, workload }));
+  });
+  const byLabel = Map.groupBy(entries, ({ key }) => key);
+  return (namespace, selector) => {
+    const required = selector.filter(({ operator, values }) => operator === "In" && values.length === 1);
+    // Only test the workloads that have the rarest of the required labels.
+    return ["", ...required.map(({ key, values }) => `${key}=${values[0]}`)]
+      .map((label) => byLabel.get(`${namespace} ${label}`) ?? [])
+      .reduce((fewest, other) => (other.length < fewest.length ? other : fewest))
+      .map(({ workload }) => workload)
+      .filter(({ labels }) => matchesLabels(selector, labels));
+  };
 }
 
 /** Returns the ready addresses of an EndpointSlice. Kubernetes treats an endpoint without `ready` as ready. */
@@ -108,9 +123,10 @@ export function findBackend({ client }: Webhook, objects: Inventory): Backend | 
   const service = objects.get("Service", namespace, name);
   const selector = getPath(service?.object, "spec", "selector");
   const requirements = toSelector({ matchLabels: selector });
-  const workloads = objects.workloads.filter(
-    (workload) => workload.namespace === namespace && matchesLabels(requirements, workload.labels),
-  );
   // A Service without a selector selects no pods.
-  return { namespace, service, workloads: requirements.length === 0 ? [] : workloads };
+  return {
+    namespace,
+    service,
+    workloads: requirements.length === 0 ? [] : objects.selectWorkloads(namespace, requirements),
+  };
 }

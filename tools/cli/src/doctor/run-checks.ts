@@ -15,7 +15,7 @@ import { timeoutChecks, trafficChecks } from "./checks/timeouts.ts";
 import { type Finding, severities } from "./finding.ts";
 import type { Snapshot } from "./inventory.ts";
 import { listNotChecked } from "./not-checked.ts";
-import { createOutageRow, type OutageRow } from "./outage/outage-report.ts";
+import { createOutageRows, type OutageRow } from "./outage/outage-report.ts";
 
 /** All checks of `gatewright doctor`, in the groups of `docs/doctor/checks.md`. Each group is sorted by id. */
 export const checkGroups = [
@@ -59,7 +59,7 @@ export interface Inspection {
  */
 export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []): Inspection {
   const context = createCheckContext(snapshot);
-  const { interceptors, webhooks, scenarios } = context;
+  const { interceptors, webhooks } = context;
   const checks = allChecks.filter(({ id }) => !skip.some((requested) => matchesId(requested, id)));
   const findings = checks.flatMap((check) => {
     const { id, severity, why, source, fix } = check;
@@ -70,7 +70,7 @@ export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []
   return {
     checked: { webhooks: webhooks.length, policies: interceptors.length - webhooks.length },
     findings: findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity)),
-    outage: scenarios.map((scenario) => createOutageRow(scenario, context)),
+    outage: createOutageRows(context),
     notChecked: listNotChecked(context, skip),
   };
 }

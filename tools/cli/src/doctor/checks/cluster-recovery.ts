@@ -3,8 +3,9 @@ import { type Check, type CheckContext, createProblem, GOOD_PRACTICES, type Prob
 import { joinExamples } from "../finding.ts";
 import { findBackend } from "../inventory.ts";
 import { createLocation } from "../location.ts";
-import { findRejections, formatRequestWithNamespace, type Rejection } from "../outage/outage-report.ts";
+import { formatRequestWithNamespace } from "../outage/outage-report.ts";
 import { findComputeQuotas } from "../outage/rejected-pods.ts";
+import { indexRejections, type Rejection } from "../outage/rejections.ts";
 import { getEssentialRequests, getPodRequests, getServerUpkeepRequests } from "../outage/scenarios.ts";
 import type { Request } from "../request.ts";
 import { isValidating } from "../webhooks.ts";
@@ -35,7 +36,7 @@ function* findSelfLockouts(
     if (backend === undefined) continue;
     const { namespace, workloads } = backend;
     const requests = [...getPodRequests(namespace, workloads), ...getServerUpkeepRequests(namespace, workloads)];
-    for (const rejection of findRejections([webhook], requests.filter(isRelevant), context)) {
+    for (const rejection of indexRejections([webhook], context.objects)(requests.filter(isRelevant))) {
       yield createOutageProblem(rejection, consequence);
     }
   }
@@ -62,7 +63,7 @@ export const recoveryChecks: readonly Check[] = [
     fix: "If the webhook doesn't need these requests, exclude their namespaces by name or, for cluster-scoped requests, the specific users who send them. Keep the existing selectors and conditions, and don't exempt all system users, because they include every service account.",
     *find(context) {
       const requests = getEssentialRequests(context.scenarios);
-      for (const rejection of findRejections(context.webhooks, requests, context)) {
+      for (const rejection of context.findRejections(requests)) {
         yield createOutageProblem(rejection, "the cluster may not recover");
       }
     },

@@ -74,6 +74,7 @@ export const conditionChecks: readonly Check[] = [
     fix: "Test the field with has() before you read it, and make the condition true for requests without it if they must be checked. Keep the rest of the expression and the other conditions.",
     *find(context) {
       for (const interceptor of context.interceptors) {
+        if (interceptor.matchConditions.length === 0) continue;
         const requests = listMatchingExamples(interceptor, context);
         for (const condition of interceptor.matchConditions) {
           const { name, pointer } = condition;

@@ -19,11 +19,14 @@ export const orderingChecks: readonly Check[] = [
     *find(context) {
       const podCreation = createExampleRequest("v1/pods");
       const mutators = listMutators(context).filter((webhook) => findRule([webhook], podCreation, context));
+      const servers = mutators.map(getServerId);
+      // `mutators` is in the order in which the API server calls them. Only webhooks of other servers count.
+      let laterIndex = 0;
       for (const [index, webhook] of mutators.entries()) {
-        if (webhook.reinvocationPolicy === "IfNeeded") continue;
-        // `mutators` is in the order in which the API server calls them. Only webhooks of other servers count.
-        const later = mutators.slice(index + 1).find((other) => getServerId(other) !== getServerId(webhook));
-        if (later === undefined) continue;
+        laterIndex = Math.max(laterIndex, index);
+        while (servers[laterIndex] === servers[index]) laterIndex++;
+        const later = mutators[laterIndex];
+        if (later === undefined || webhook.reinvocationPolicy === "IfNeeded") continue;
         const description = `changes pods, but is not reinvoked after ${getDisplayName(later)}`;
         yield createProblem(webhook, "/reinvocationPolicy", description);
       }

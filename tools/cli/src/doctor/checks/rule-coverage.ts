@@ -1,6 +1,7 @@
 import { isCustomGroup } from "@gatewright/core/k8s";
 import type { InterceptorRule } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
+import { indexInterceptors } from "../candidates.ts";
 import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { createExampleRequest, type Request } from "../request.ts";
 import { isNotEnforced, isValidating, isWebhook } from "../webhooks.ts";
@@ -34,6 +35,7 @@ export const coverageChecks: readonly Check[] = [
     *find(context) {
       for (const interceptors of groupByServer(context)) {
         const reported = new Set<string>();
+        const candidates = indexInterceptors(interceptors, context.objects);
         const named = listNamedResources(interceptors, context.objects);
         for (const { interceptor, rule, group, resource, subresource, key } of named) {
           if (subresource !== "" || reported.has(resource)) continue;
@@ -44,7 +46,8 @@ export const coverageChecks: readonly Check[] = [
           if (served?.namespaced === false && rule.scope === "Namespaced") continue;
           if (!rule.operations.includes("CREATE") || !supportsUpdate(group, resource)) continue;
           const update = withRuleScope(createExampleRequest(key, { operation: "UPDATE" }), rule);
-          if (!listBypassed(interceptors, update, context).includes(interceptor)) continue;
+          if (!listBypassed([interceptor, ...candidates.byRules(update)], update, context).includes(interceptor))
+            continue;
           reported.add(resource);
           const description = `receives CREATE of ${resource}, but not UPDATE`;
           // Pods are only info, because users can change few of their fields.

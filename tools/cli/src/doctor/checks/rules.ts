@@ -1,5 +1,7 @@
-import { matchesResource, toResourceKey } from "@gatewright/core/k8s";
+import { type AnyRule, matchesResource, type ServedResource, toResourceKey } from "@gatewright/core/k8s";
+import { indexRequests } from "../candidates.ts";
 import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
+import { createIndex } from "../create-index.ts";
 import { joinExamples } from "../finding.ts";
 import type { Inventory } from "../inventory.ts";
 import { createExampleRequest, matchesInterceptorRule, type Request } from "../request.ts";
@@ -39,16 +41,28 @@ function describeCorrection(instead: RuleIssue["instead"]): string | undefined {
   return `If this is a typo or an outdated name, use ${names.join(" and ")}. Keep the rule's other resources, in a separate rule if their group or version differs.`;
 }
 
+/** Returns a function that finds the resources that a rule names, or all if it needs a suggestion for an unknown name. */
+function indexResources(served: readonly ServedResource[]): (rule: AnyRule) => readonly ServedResource[] {
+  const find = createIndex(served, ({ group, resource }) =>
+    [group, "*"].flatMap((name) => [`${name} ${resource}`, `${name} *`]),
+  );
+  return ({ apiGroups, resources }) => {
+    const keys = apiGroups.flatMap((group) => resources.map((pattern) => `${group} ${pattern.split("/")[0]}`));
+    return keys.includes("* *") || keys.some((key) => find([key]).length === 0) ? served : find(keys);
+  };
+}
+
 /** Creates a check that reports issues in certain fields of webhook rules, such as unknown resources. */
 function createRuleIssueCheck(fields: readonly RuleIssue["field"][], check: Omit<Check, "find">): Check {
   return {
     ...check,
     *find({ interceptors, objects }) {
+      const findResources = indexResources(objects.resources);
       for (const { interceptor, rule } of listRules(interceptors)) {
         const { apiGroups, apiVersions, resources, operations } = rule;
         // Skip rules with an empty list, which the API server rejects anyway.
         if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0)) continue;
-        const issues = findRuleIssues(rule, objects.resources, { isPolicy: !isWebhook(interceptor) });
+        const issues = findRuleIssues(rule, findResources(rule), { isPolicy: !isWebhook(interceptor) });
         for (const { field, problem, instead, severity } of issues) {
           if (!fields.includes(field)) continue;
           const pointer = `${rule.pointer}/${field}`;
@@ -69,12 +83,12 @@ export const ruleChecks: readonly Check[] = [
     source: `${API_REFERENCE} (matchPolicy)`,
     fix: "Set matchPolicy to Equivalent, unless another webhook handles the other versions. Keep the rules, because the API server converts requests to a version that they list.",
     *find({ interceptors, objects }) {
-      const requests = listServedRequests(objects);
+      const findRequests = indexRequests(listServedRequests(objects));
       for (const { interceptor, rule } of listRules(interceptors)) {
         if (interceptor.matchPolicy !== "Exact") continue;
         // The example requests are all CREATEs, so ignore the operations of the rule.
         const anyOperation = { ...rule, operations: ["*"] };
-        const missed = requests.filter(
+        const missed = findRequests([anyOperation]).filter(
           (request) =>
             matchesInterceptorRule(anyOperation, request, objects, "Equivalent") &&
             !matchesInterceptorRule(anyOperation, request, objects, "Exact"),

@@ -31,13 +31,16 @@ const getSelectorPointer = (interceptor: Interceptor, field: SelectorField) =>
  * bindings.
  */
 function* findBypassableSelectors(context: CheckContext, field: SelectorField): Iterable<Problem> {
+  const bindings = Map.groupBy(context.objects.list(BINDING_KIND), ({ object }) =>
+    getPath(object, "spec", "policyName"),
+  );
   for (const interceptor of context.interceptors.filter(isValidating)) {
     // The objects of this group aren't stored, so users gain nothing by excluding them.
     if (receivesOnlyGroup(interceptor, "authentication.k8s.io")) continue;
     const subject = getDisplayName(interceptor);
     const where = getLocation(interceptor, getSelectorPointer(interceptor, field));
     yield* checkSelector(field, interceptor[field], { where, subject });
-    if (!isWebhook(interceptor)) yield* checkBindings(interceptor, field, context);
+    if (!isWebhook(interceptor)) yield* checkBindings(interceptor, field, bindings.get(interceptor.name) ?? []);
   }
 }
 
@@ -45,10 +48,11 @@ function receivesOnlyGroup({ rules }: Interceptor, group: string): boolean {
   return rules.length > 0 && rules.every(({ apiGroups }) => apiGroups.join() === group);
 }
 
-function* checkBindings(policy: Interceptor, field: SelectorField, context: CheckContext): Iterable<Problem> {
-  const bindings = context.objects
-    .list(BINDING_KIND)
-    .filter(({ object }) => getPath(object, "spec", "policyName") === policy.name);
+function* checkBindings(
+  policy: Interceptor,
+  field: SelectorField,
+  bindings: readonly NamedObject[],
+): Iterable<Problem> {
   const getSelector = ({ object }: NamedObject, selectorField: SelectorField) =>
     toSelector(getPath(object, "spec", "matchResources", selectorField));
   const selectsEverything = (object: NamedObject) =>

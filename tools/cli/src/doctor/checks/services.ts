@@ -1,16 +1,8 @@
-import { matchesLabels } from "@gatewright/core/k8s";
 import { type NamedObject, toSelector } from "@gatewright/simulator";
 import { asArray, asNumber, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import { getServerAddress } from "../certificates.ts";
 import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
-import {
-  type Backend,
-  findBackend,
-  findEndpointSlices,
-  getReadyAddresses,
-  type Inventory,
-  type Workload,
-} from "../inventory.ts";
+import { type Backend, findBackend, getReadyAddresses, type Inventory, type Workload } from "../inventory.ts";
 import { createLocation } from "../location.ts";
 import { uniqueBy } from "../unique-by.ts";
 import { getDisplayName, type Webhook } from "../webhooks.ts";
@@ -79,18 +71,18 @@ function hasNamedPort({ podSpec }: Workload, name: string): boolean {
 /** Returns the number of ready addresses of a Service. Undefined if they are not known. */
 function countReadyAddresses(service: NamedObject, objects: Inventory): number | undefined {
   if (!objects.complete || objects.unread.has("EndpointSlice")) return undefined;
-  return findEndpointSlices(objects, service).flatMap(getReadyAddresses).length;
+  return objects.listEndpointSlices(service).flatMap(getReadyAddresses).length;
 }
 
-/** Returns whether a PodDisruptionBudget selects the workload, or whether the budgets could not be read. */
-function mayHaveDisruptionBudget({ labels, namespace }: Workload, objects: Inventory): boolean {
-  if (objects.unread.has("PodDisruptionBudget")) return true;
-  return objects
-    .list("PodDisruptionBudget")
-    .some(
-      (budget) =>
-        budget.namespace === namespace && matchesLabels(toSelector(getPath(budget.object, "spec", "selector")), labels),
-    );
+/** Returns the workloads that a PodDisruptionBudget selects. */
+function findBudgetedWorkloads(objects: Inventory): Set<Workload> {
+  return new Set(
+    objects
+      .list("PodDisruptionBudget")
+      .flatMap(({ namespace, object }) =>
+        objects.selectWorkloads(namespace, toSelector(getPath(object, "spec", "selector"))),
+      ),
+  );
 }
 
 export const serviceChecks: readonly Check[] = [
@@ -153,7 +145,7 @@ export const serviceChecks: readonly Check[] = [
         const selector = asObject(getPath(service.object, "spec", "selector"));
         // Skip Services without a selector, whose endpoints are managed elsewhere.
         if (Object.keys(selector).length === 0) continue;
-        const hasKnownWorkloads = context.objects.workloads.some(({ namespace }) => namespace === service.namespace);
+        const hasKnownWorkloads = context.objects.listWorkloads([service.namespace]).length > 0;
         // Without any workload in the namespace, the input may be incomplete.
         if (!hasKnownWorkloads) continue;
         // Ready endpoints prove that the pods exist, in a kind of workload that we don't read.
@@ -190,9 +182,10 @@ export const serviceChecks: readonly Check[] = [
     source: "kubernetes.io/docs/tasks/run-application/configure-pdb/",
     fix: "Add a PodDisruptionBudget for the server's pods that keeps at least one available, and still allows one to be evicted.",
     *find(context) {
+      if (context.objects.unread.has("PodDisruptionBudget")) return;
+      const budgeted = findBudgetedWorkloads(context.objects);
       for (const [workload, webhook] of findFailClosedWorkloads(context)) {
-        if (workload.replicas === undefined || workload.replicas < 2) continue;
-        if (mayHaveDisruptionBudget(workload, context.objects)) continue;
+        if (workload.replicas === undefined || workload.replicas < 2 || budgeted.has(workload)) continue;
         yield {
           where: createLocation(workload.sourceObject, formatObjectName(workload), ""),
           what: `${formatObjectName(workload)}, the server of ${getDisplayName(webhook)}, has no PodDisruptionBudget`,

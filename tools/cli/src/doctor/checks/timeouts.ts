@@ -1,6 +1,7 @@
+import { indexInterceptors } from "../candidates.ts";
 import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { getUser } from "../outage/scenarios.ts";
-import { createExampleRequest, formatRequest, matchesRequest, type Request } from "../request.ts";
+import { createExampleRequest, createRequestMatcher, formatRequest, matchesRequest, type Request } from "../request.ts";
 import { isValidating, type Webhook } from "../webhooks.ts";
 import { listNamedResources } from "./find-rule.ts";
 
@@ -57,8 +58,10 @@ export const timeoutChecks: readonly Check[] = [
     source: "k8s.io/apiserver/pkg/endpoints/handlers/rest.go (requestTimeoutUpperBound)",
     fix: "Measure the latency of these webhooks under load. Lower timeoutSeconds only where the slowest calls still fit, because a request that times out is rejected or goes unchecked.",
     *find(context) {
+      const candidates = indexInterceptors(context.webhooks, context.objects);
       const worstCases = listExampleWrites(context).map((request) => {
-        const called = context.webhooks.filter((webhook) => matchesRequest(webhook, request, context.objects) !== "no");
+        const match = createRequestMatcher(request, context.objects);
+        const called = candidates.byRulesAndSelectors(request).filter((webhook) => match(webhook) !== "no");
         return { request, called, seconds: getWorstCaseSeconds(called) };
       });
       const [slowest] = worstCases.toSorted((a, b) => b.seconds - a.seconds);

@@ -23,16 +23,17 @@ interface ResourceField {
 
 /** Returns the ResourceQuotas that reject Pods if they do not specify their CPU or memory. */
 export function findComputeQuotas(objects: Inventory): ComputeQuota[] {
+  const limitRanges = Map.groupBy(objects.list("LimitRange"), ({ namespace }) => namespace);
   // Like `validationSet` in Kubernetes' `pkg/quota/v1/evaluator/core/pods.go`.
   return objects.list("ResourceQuota").flatMap((quota) => {
     const { namespace, object } = quota;
-    const defaults = getContainerDefaults(namespace, objects);
+    const defaults = getContainerDefaults(limitRanges.get(namespace) ?? []);
     const keys = Object.keys(asObject(getPath(object, "spec", "hard"))).filter((key) => {
       const field = parseQuotaKey(key);
       return field !== undefined && getPath(defaults, field.kind, field.resource) === undefined;
     });
     if (keys.length === 0) return [];
-    const workloads = objects.workloads.filter((workload) => workload.namespace === namespace);
+    const workloads = objects.listWorkloads([namespace]);
     const rejected = workloads.filter(
       ({ podSpec }) => isInScope(quota, podSpec) && keys.some((key) => !specifiesResource(podSpec, key)),
     );
@@ -48,11 +49,9 @@ function parseQuotaKey(key: string): ResourceField | undefined {
 }
 
 /** Returns the default `resources` of containers from the LimitRanges of a namespace. */
-function getContainerDefaults(namespace: string, objects: Inventory): Record<ResourceField["kind"], object> {
+function getContainerDefaults(limitRanges: readonly NamedObject[]): Record<ResourceField["kind"], object> {
   // Like `SetDefaults_LimitRangeItem` in Kubernetes' `pkg/apis/core/v1/defaults.go`.
-  const items = objects
-    .list("LimitRange")
-    .filter((range) => range.namespace === namespace)
+  const items = limitRanges
     .flatMap(({ object }) => asArray(getPath(object, "spec", "limits")).map(asObject))
     .filter(({ type }) => type === "Container");
   const mergeFields = (...fields: string[]) =>

@@ -1,7 +1,9 @@
 import { isCustomGroup, toResourceKey } from "@gatewright/core/k8s";
 import type { LabelMap } from "@gatewright/simulator";
 import { asString, getPath } from "@gatewright/simulator/unstructured";
-import { findBackend, type Inventory, type Workload } from "../inventory.ts";
+import { indexRequests } from "../candidates.ts";
+import { createIndex } from "../create-index.ts";
+import { type Backend, findBackend, type Inventory, type Workload } from "../inventory.ts";
 import { createExampleRequest, type Request } from "../request.ts";
 import type { Webhook } from "../webhooks.ts";
 import { recordedWrites } from "./recorded-writes.ts";
@@ -131,11 +133,11 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
 
 /** Returns the operations that bring nodes, system pods and webhook servers back after an outage. */
 function createRecoveryScenarios(webhooks: readonly Webhook[], objects: Inventory): Scenario[] {
-  const serverNamespaces = [...new Set(webhooks.flatMap(({ client }) => client.service?.namespace ?? []))].sort();
-  const getWorkloads = (namespaces: readonly string[]) =>
-    objects.workloads.filter(({ namespace }) => namespaces.includes(namespace));
+  const backends = webhooks.flatMap((webhook) => findBackend(webhook, objects) ?? []);
+  const findBackends = createIndex(backends, ({ namespace }) => [namespace]);
+  const serverNamespaces = [...new Set(backends.map(({ namespace }) => namespace))].sort();
   const cniNamespaces = CNI_NAMESPACES.filter(
-    (name) => objects.get("Namespace", "", name) !== undefined || getWorkloads([name]).length > 0,
+    (name) => objects.get("Namespace", "", name) !== undefined || objects.listWorkloads([name]).length > 0,
   );
   const networkPods: Scenario = {
     id: "network-pods",
@@ -147,7 +149,7 @@ function createRecoveryScenarios(webhooks: readonly Webhook[], objects: Inventor
       ...getPodRequests(name),
       ...getRecordedRequests("service-account-tokens", name),
     ]),
-    workloads: getWorkloads(cniNamespaces),
+    workloads: objects.listWorkloads(cniNamespaces),
   };
   return [
     {
@@ -175,10 +177,10 @@ function createRecoveryScenarios(webhooks: readonly Webhook[], objects: Inventor
       title: "pods in kube-system start (DNS, kube-proxy)",
       varying: "objects",
       requests: getPodRequests("kube-system", [{ labels: { "k8s-app": "kube-dns" } }]),
-      workloads: getWorkloads(["kube-system"]),
+      workloads: objects.listWorkloads(["kube-system"]),
     },
     ...(cniNamespaces.length > 0 ? [networkPods] : []),
-    ...serverNamespaces.map((namespace) => createServingScenario(namespace, webhooks, objects)),
+    ...serverNamespaces.map((namespace) => createServingScenario(namespace, findBackends([namespace]))),
     {
       id: "service-account-tokens",
       isEssential: true,
@@ -210,7 +212,7 @@ function createRoutineScenarios(objects: Inventory): Scenario[] {
       title: "namespace deletion completes",
       varying: "namespaces",
       requests: getRecordedRequests("namespace-deletion", "example"),
-      customRequests: (webhook) => listCustomResources(webhook, objects).flatMap(getCleanupRequests),
+      customRequests: indexCleanupRequests(objects),
     },
     {
       id: "rbac",
@@ -264,12 +266,8 @@ function createRoutineScenarios(objects: Inventory): Scenario[] {
 }
 
 /** Returns the operation that starts the webhook servers in a namespace. */
-function createServingScenario(namespace: string, webhooks: readonly Webhook[], objects: Inventory): Scenario {
-  const backendWorkloads = webhooks.flatMap((webhook) => {
-    const backend = findBackend(webhook, objects);
-    return backend?.namespace === namespace ? backend.workloads : [];
-  });
-  const workloads = [...new Set(backendWorkloads)];
+function createServingScenario(namespace: string, backends: readonly Backend[]): Scenario {
+  const workloads = [...new Set(backends.flatMap((backend) => backend.workloads))];
   return {
     id: `serving-pods:${namespace}`,
     title: `webhook servers in ${namespace} start and get endpoints`,
@@ -293,21 +291,27 @@ function getCleanupRequests(resource: string): Request[] {
   ];
 }
 
-/** Returns the namespaced custom resources of the snapshot, and the custom resources in a webhook's rules. */
-function listCustomResources({ rules }: Webhook, { resources }: Inventory): string[] {
+/** Returns the `customRequests` for the namespaced custom resources of the snapshot, and those in a webhook's rules. */
+function indexCleanupRequests({ resources }: Inventory): (webhook: Webhook) => Request[] {
   const installed = resources.filter(({ group, namespaced }) => namespaced && isCustomGroup(group));
-  // For groups that aren't installed, derive the resources from the rules, with example names in place of wildcards.
-  const keysFromRules = rules.flatMap(({ apiGroups, apiVersions: [version = "*"], resources: patterns }) =>
-    apiGroups
-      .map((group) => (group === "*" ? "example.com" : group))
-      .filter((group) => isCustomGroup(group) && !installed.some((resource) => resource.group === group))
-      .flatMap((group) =>
-        patterns.map((pattern) => {
-          const [resource = ""] = pattern.replace("*", "customresources").split("/");
-          return `${group}/${version.replace("*", "v1")}/${resource}`;
-        }),
-      ),
+  const installedGroups = new Set(installed.map(({ group }) => group));
+  const toRequests = (keys: readonly string[]) => [...new Set(keys)].flatMap(getCleanupRequests);
+  const findInstalled = indexRequests(
+    toRequests(installed.map((resource) => toResourceKey(resource, resource.versions[0] ?? "v1"))),
   );
-  const installedKeys = installed.map((resource) => toResourceKey(resource, resource.versions[0] ?? "v1"));
-  return [...new Set([...installedKeys, ...keysFromRules])];
+  return ({ rules }) => {
+    // For groups that aren't installed, derive the resources from the rules, with example names in place of wildcards.
+    const keysFromRules = rules.flatMap(({ apiGroups, apiVersions: [version = "*"], resources: patterns }) =>
+      apiGroups
+        .map((group) => (group === "*" ? "example.com" : group))
+        .filter((group) => isCustomGroup(group) && !installedGroups.has(group))
+        .flatMap((group) =>
+          patterns.map((pattern) => {
+            const [resource = ""] = pattern.replace("*", "customresources").split("/");
+            return `${group}/${version.replace("*", "v1")}/${resource}`;
+          }),
+        ),
+    );
+    return [...findInstalled(rules), ...toRequests(keysFromRules)];
+  };
 }
