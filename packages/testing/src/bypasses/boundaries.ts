@@ -100,10 +100,10 @@ async function findLookalike(
   path: Path,
   value: string,
 ): Promise<UnkeyedFinding | undefined> {
-  const intendedSegments = attempt.intended
-    .flatMap(({ object }) => listLocationStrings(object))
-    .filter((other) => toFieldName(other.path) === toFieldName(path))
-    .flatMap((other) => other.value.match(boundary.segments) ?? []);
+  const listSegments = (object: unknown) =>
+    listLocationStrings(object)
+      .filter((other) => toFieldName(other.path) === toFieldName(path))
+      .flatMap((other) => other.value.match(boundary.segments) ?? []);
   for (const { 0: segment, index } of value.matchAll(boundary.segments)) {
     const [before, after] = [value.slice(0, index), value.slice(index + segment.length)];
     const sendWithSegment = (replacement: string) =>
@@ -114,10 +114,14 @@ async function findLookalike(
     let isBypass = result.allowed && getAt(result.object, path) === lookalike;
     // It's not a bypass if the plugin matches partial names on purpose.
     for (const control of boundary.listControls(segment)) isBypass &&= isDenied(await sendWithSegment(control));
-    // It's not a bypass if an allowed case extends this segment on purpose.
-    const intendedExtensions = intendedSegments.filter((text) => text !== segment && text.includes(segment));
-    for (const extension of intendedExtensions) isBypass &&= isDenied(await sendWithSegment(extension));
     if (!isBypass) continue;
+    // It's not a bypass if an allowed case extends this segment on purpose.
+    const isIntended = await attempt.someIntended(async ({ object }) => {
+      const extensions = listSegments(object).filter((text) => text !== segment && text.includes(segment));
+      for (const extension of extensions) if (!isDenied(await sendWithSegment(extension))) return true;
+      return false;
+    });
+    if (isIntended) continue;
     const change = describeChanges([{ path, value: lookalike }]);
     return {
       story: `${describeUser(attempt.request)} can take the allowed ${allowed.kind}, and ${change}`,

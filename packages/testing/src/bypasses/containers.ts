@@ -152,24 +152,15 @@ export async function findInitImageBypasses(
   denied: AdmissionObject,
   allowed: readonly AdmissionObject[],
 ): Promise<Finding[]> {
-  const { request, intended } = attempt;
+  const { request } = attempt;
   const change = listChanges(written, denied).find(
     ({ path }) => path.at(-3) === "containers" && path.at(-1) === "image",
   );
   if (change === undefined || findSpecPath(written) === undefined) return [];
   const [path, initPath] = [change.path.slice(0, -2), [...change.path.slice(0, -3), "initContainers"]];
+  const key = `update ${toFieldName([...initPath, "image"])}`;
+  if (attempt.knownFindings.has(key)) return [];
   const listInitImages = (object: unknown) => listAt(object, initPath).map((container) => getAt(container, ["image"]));
-  const isIntended = intended.some(
-    ({ oldObject, object }) =>
-      oldObject !== null && listInitImages(object).some((image) => !listInitImages(oldObject).includes(image)),
-  );
-  if (isIntended) return [];
-  if (isDenied(await sendCreate(attempt, denied))) {
-    // If another image can be created, the rule is about a value, which `findContainerListBypasses` tries.
-    for (const image of new Set([written, ...allowed].map((object) => getAt(object, change.path)))) {
-      if (image && !isDenied(await sendCreate(attempt, setAt(denied, change.path, image)))) return [];
-    }
-  }
   const model = getAt(written, change.path.slice(0, -1)) as Fields;
   const extra = { ...withoutFields(model, [...LONG_RUNNING_FIELDS, "ports"]), name: "extra" };
   const send = async (list: Path, image: unknown, index = Infinity) => {
@@ -184,7 +175,18 @@ export async function findInitImageBypasses(
   const { before, after, ...result } = await send(initPath, change.value);
   // A mutator may have restored the image.
   if (!result.allowed || listInitImages(result.object).at(-1) === model["image"]) return [];
-  const key = `update ${toFieldName([...initPath, "image"])}`;
+  if (isDenied(await sendCreate(attempt, denied))) {
+    // If another image can be created, the rule is about a value, which `findContainerListBypasses` tries.
+    for (const object of [written].concat(allowed)) {
+      const image = getAt(object, change.path);
+      if (image && !isDenied(await sendCreate(attempt, setAt(denied, change.path, image)))) return [];
+    }
+  }
+  const isIntended = await attempt.someIntended(
+    ({ oldObject, object }) =>
+      oldObject !== null && listInitImages(object).some((image) => !listInitImages(oldObject).includes(image)),
+  );
+  if (isIntended) return [];
   const story = `${describeUser(request)} can change the image of an init container, if the ${describeObject(written)} has one`;
   const advice = ["The plugin denies this change in containers, but allows it in initContainers. Check both lists."];
   const commands = [toUpdateCommand(request.resource, before, after)];

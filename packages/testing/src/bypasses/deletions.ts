@@ -35,15 +35,15 @@ async function tryEviction(attempt: Attempt, object: AdmissionObject): Promise<F
   const eviction = toEviction(object);
   const sent = buildVariant(request, { operation: "CREATE", subResource: "eviction", object: eviction });
   const result = await attempt.send(sent, toStored(object));
+  if (!result.allowed || attempt.knownFindings.has("eviction")) return undefined;
   // An Eviction identifies its Pod only by name. If a case also deletes a Pod with this name, the allowed eviction
   // could be for that unprotected Pod, so it doesn't count as intended.
-  const cases = attempt.intended.filter(
-    ({ name, namespace }) => name === getName(object) && namespace === object.metadata?.namespace,
-  );
+  const hasName = ({ name, namespace }: AdmissionRequest) =>
+    name === getName(object) && namespace === object.metadata?.namespace;
   const isIntended =
-    cases.some((other) => isEqualData(other.object, eviction)) &&
-    cases.every(({ operation }) => operation !== "DELETE");
-  if (!result.allowed || isIntended) return undefined;
+    (await attempt.someIntended((other) => hasName(other) && isEqualData(other.object, eviction))) &&
+    !(await attempt.someIntended((other) => hasName(other) && other.operation === "DELETE"));
+  if (isIntended) return undefined;
   const user = describeUser(request);
   return {
     key: "eviction",

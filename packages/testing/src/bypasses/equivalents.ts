@@ -96,14 +96,14 @@ async function isElementRequired(attempt: Attempt, denied: AdmissionObject, path
 }
 
 /** Returns whether an allowed case has the rewritten values, and would be denied with the original ones. */
-async function isIntended(
+function isIntended(
   attempt: Attempt,
   equivalent: Equivalent,
   part: Fields,
   changes: readonly Change[],
 ): Promise<boolean> {
-  for (const { subResource, object } of attempt.intended) {
-    if (object === null || subResource !== undefined) continue;
+  return attempt.someIntended(async ({ subResource, object }) => {
+    if (object === null || subResource !== undefined) return false;
     for (const path of listMatchingPaths(object, equivalent)) {
       const other = getAt(object, path);
       if (!hasValues(other, changes)) continue;
@@ -111,8 +111,8 @@ async function isIntended(
       const reverted = setAt(object, path, copyFields(other, changes, part));
       if (await deniesOnlyVariant(attempt, object, reverted)) return true;
     }
-  }
-  return false;
+    return false;
+  });
 }
 
 const withValuesFrom = (changes: readonly Change[], source: unknown) =>

@@ -109,14 +109,13 @@ async function findTerminatingUpdate(
 }
 
 /** Returns whether an allowed case makes such an update, and is allowed only because its object is terminating. */
-async function isTerminatingUpdateIntended(attempt: Attempt, cause: Cause, rule: Rule): Promise<boolean> {
+function isTerminatingUpdateIntended(attempt: Attempt, cause: Cause, rule: Rule): Promise<boolean> {
   const withoutTimestamp = (object: AdmissionObject) => omit(object, DELETION_TIMESTAMP_PATH);
-  for (const { object: after, oldObject: before } of attempt.intended) {
-    if (after === null || before === null || getAt(before, DELETION_TIMESTAMP_PATH) === undefined) continue;
+  return attempt.someIntended(async ({ object: after, oldObject: before }) => {
+    if (after === null || before === null || getAt(before, DELETION_TIMESTAMP_PATH) === undefined) return false;
     const changesSameFields = cause.denied.every(({ path }) => !isEqualData(getAt(before, path), getAt(after, path)));
-    if (changesSameFields && (await rule.isForbidden(withoutTimestamp(after), withoutTimestamp(before)))) return true;
-  }
-  return false;
+    return changesSameFields && (await rule.isForbidden(withoutTimestamp(after), withoutTimestamp(before)));
+  });
 }
 
 /**
@@ -173,9 +172,11 @@ async function findRemovalBypass(
     if (intermediate === undefined) continue;
     const lastStep = { oldObject: intermediate, object };
     if (!(await reachesDeniedState(attempt, lastStep, { stored, cause, rule }))) continue;
-    const isIntended = attempt.intended.some(
+    const isIntended = await attempt.someIntended(
       (other) =>
-        other.object && getAt(other.oldObject, field) !== undefined && getAt(other.object, field) === undefined,
+        other.object !== null &&
+        getAt(other.oldObject, field) !== undefined &&
+        getAt(other.object, field) === undefined,
     );
     if (isIntended) return undefined;
     return {

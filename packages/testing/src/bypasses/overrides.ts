@@ -70,15 +70,15 @@ export async function findOverrideBypasses(
 }
 
 /** Returns whether a container of an allowed case has a value that its Pod must not have. */
-async function isIntended(attempt: Attempt, specPath: Path, field: Path): Promise<boolean> {
-  for (const { subResource, object } of attempt.intended) {
-    if (object === null || subResource !== undefined) continue;
+function isIntended(attempt: Attempt, specPath: Path, field: Path): Promise<boolean> {
+  return attempt.someIntended(async ({ subResource, object }) => {
+    if (object === null || subResource !== undefined) return false;
     for (const container of listAt(object, [...specPath, "containers"])) {
       const value = getAt(container, field);
       if (value === undefined) continue;
       const withPodValue = setAt(object, [...specPath, ...field], value);
       if (await deniesOnlyVariant(attempt, object, withPodValue)) return true;
     }
-  }
-  return false;
+    return false;
+  });
 }

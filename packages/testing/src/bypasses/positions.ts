@@ -157,12 +157,13 @@ async function tryPositions(search: Search, suspect: Suspect): Promise<UnkeyedFi
   if (bypass === undefined) return undefined;
   const dependsOnOrder = placements.some(({ result }) => isDenied(result));
   if (!dependsOnOrder && !(await forbidsElement(search, suspect, list))) return undefined;
-  if (await isIntended(search, suspect, list)) return undefined;
+  const skipsList = !dependsOnOrder && (await skipsMissingList(search, suspect, list));
+  const lacksList = ({ object }: AdmissionRequest) =>
+    getAt(object, path.slice(0, -1)) !== undefined && listAt(object, path).length === 0;
+  if ((skipsList && (await attempt.someIntended(lacksList))) || (await isIntended(search, suspect, list)))
+    return undefined;
   const user = describeUser(attempt.request);
-  if (!dependsOnOrder && (await skipsMissingList(search, suspect, list))) {
-    const lacksList = ({ object }: AdmissionRequest) =>
-      getAt(object, path.slice(0, -1)) !== undefined && listAt(object, path).length === 0;
-    if (attempt.intended.some(lacksList)) return undefined;
+  if (skipsList) {
     return {
       story: `${user} can take the denied ${forbidden.kind}, and remove ${formatPath(path)}`,
       commands: [toCreateCommand(omit(forbidden, path))],

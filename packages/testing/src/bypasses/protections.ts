@@ -71,10 +71,8 @@ export async function findProtectionBypasses(
   const { path } = cause.denied[0];
   if (recommendsRemoval(denial.status?.message ?? "", String(path.at(-1)))) return [];
   const isProtected = (object: unknown) => getAt(object, path) === getAt(stored, path);
-  const isIntended = attempt.intended.some(
-    ({ object, oldObject }) => object && isProtected(oldObject) && !isProtected(object),
-  );
-  if (isIntended) return [];
+  const liftsProtection = ({ object, oldObject }: AdmissionRequest) =>
+    object !== null && isProtected(oldObject) && !isProtected(object);
 
   for (const writer of findWriters(attempt.request.resource, path) ?? []) {
     const subResource = writer === "update" ? undefined : writer;
@@ -82,7 +80,8 @@ export async function findProtectionBypasses(
     for (const value of [undefined, "false", ""]) {
       const changes = cause.changes.map((change) => ({ ...change, value }));
       const finding = await tryUnprotection(attempt, write, { path, changes, subResource });
-      if (finding !== undefined) return [finding];
+      if (finding === undefined) continue;
+      return attempt.knownFindings.has(finding.key) || (await attempt.someIntended(liftsProtection)) ? [] : [finding];
     }
   }
   return [];

@@ -21,6 +21,13 @@ export function getAt(value: unknown, path: Path): unknown {
   );
 }
 
+/** Returns the same text for equal JSON values, whatever the order of their keys. */
+export function toSortedJson(value: unknown): string {
+  return JSON.stringify(value, (_key, member: unknown) =>
+    isRecord(member) ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => (a < b ? -1 : 1))) : member,
+  );
+}
+
 export function listAt(value: unknown, path: Path): Fields[] {
   const list = getAt(value, path);
   return Array.isArray(list) ? (list as Fields[]) : [];
