@@ -5,7 +5,7 @@ import { listChanges } from "./changes.ts";
 import { indexDistances } from "./distances.ts";
 
 describe("indexDistances", () => {
-  it("counts the changes that listChanges lists", () => {
+  it("counts the changes that listChanges lists", async () => {
     // Few keys and values, so that the objects have much in common.
     const { record } = fc.letrec((tie) => ({
       record: fc.record({ a: tie("value"), name: tie("value"), containers: tie("containers") }, { requiredKeys: [] }),
@@ -20,6 +20,6 @@ describe("indexDistances", () => {
       const expected = objects.map((object) => listChanges(object, other).length);
       expect([...indexDistances(objects)(other)]).to.deep.equal(expected);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
