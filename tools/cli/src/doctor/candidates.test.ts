@@ -19,7 +19,7 @@ function parseWebhooks(webhooks: readonly object[]) {
 const someOf = (...values: string[]) => fc.subarray(values, { minLength: 1, maxLength: 2 });
 
 describe("indexInterceptors and indexRequests", () => {
-  it("keep each pair of a webhook and a request that can match, in the original order", () => {
+  it("keep each pair of a webhook and a request that can match, in the original order", async () => {
     const rule = fc.record({
       operations: someOf("CREATE", "UPDATE", "*"),
       apiGroups: someOf("", "events.k8s.io", "*"),
@@ -48,7 +48,7 @@ describe("indexInterceptors and indexRequests", () => {
         for (const { rules } of expected) expect(findRequests(rules)).to.include(request);
       }
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it("rule out the webhooks for other resources, namespaces and labels", () => {
