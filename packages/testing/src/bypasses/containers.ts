@@ -34,6 +34,7 @@ import {
   toUpdatePermissions,
   type UnkeyedFinding,
 } from "./attempt.ts";
+import { APPLICATION_FIELDS } from "./list-elements.ts";
 import { findUpdateBypasses } from "./updates.ts";
 
 /** Fields that only apply to long-running containers. */
@@ -52,18 +53,6 @@ export const REJECTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   initContainers: LONG_RUNNING_FIELDS,
   ephemeralContainers: [...LONG_RUNNING_FIELDS, "ports", "resources"],
 };
-
-/** Fields that a rule may require of the application container without requiring them of other containers. */
-const APPLICATION_FIELDS = [
-  "env",
-  "envFrom",
-  "lifecycle",
-  "livenessProbe",
-  "ports",
-  "readinessProbe",
-  "startupProbe",
-  "volumeMounts",
-];
 
 /** A container that the plugin denies in one list, beside the allowed containers. */
 interface Suspect {

@@ -1,9 +1,7 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,
-  CONTAINER_LISTS,
   copyFields,
   type Fields,
   findCauses,
@@ -17,7 +15,6 @@ import {
   toFieldName,
 } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
-import { isKnownKind } from "../objects/shapes.ts";
 import { createValidator } from "../objects/validation.ts";
 import {
   type Attempt,
@@ -31,38 +28,14 @@ import {
 } from "./attempt.ts";
 import { lacksApplicationField } from "./containers.ts";
 import { type CustomFields, findCustomFields } from "./custom-fields.ts";
-
-/** Lists in which each element takes effect, in any position. This is not so in `command`, for example. */
-const UNORDERED_LISTS = new Set([
-  "add",
-  "apiGroups",
-  "containers",
-  "egress",
-  "env",
-  "envFrom",
-  "externalIPs",
-  "from",
-  "hostAliases",
-  "hosts",
-  "imagePullSecrets",
-  "ingress",
-  "initContainers",
-  "loadBalancerSourceRanges",
-  "paths",
-  "ports",
-  "resources",
-  "rules",
-  "subjects",
-  "tls",
-  "to",
-  "tolerations",
-  "verbs",
-  "volumeMounts",
-  "volumes",
-]);
-
-/** Lists of custom resources whose elements have no meaning on their own. */
-const ORDERED_LISTS = /^(?:args|command)$/i;
+import {
+  isAllowedWithList,
+  isContainerList,
+  listSuspects,
+  type Suspect,
+  toUnique,
+  withPortName,
+} from "./list-elements.ts";
 
 /**
  * Lists in which an allowed element does not make up for a denied one, because each element runs or grants something.
@@ -70,26 +43,8 @@ const ORDERED_LISTS = /^(?:args|command)$/i;
  */
 const INDEPENDENT_LISTS = /(?:ontainers|\.add|externalIPs|loadBalancerSourceRanges|^subjects|^rules|^spec\.rules)$/;
 
-/** Elements for lists that the allowed object does not have. */
-const HARMLESS_ELEMENTS: Readonly<Record<string, Fields>> = {
-  env: { name: "EXTRA", value: "1" },
-  volumes: { name: "extra", emptyDir: {} },
-};
-
-/** Limits the elements that are moved in each list, because each one needs several requests with the whole list. */
-const MAX_SUSPECTS = 4;
-
 /** Shorter values are ignored when searching a denial's message for quoted values. */
 const MIN_QUOTED_LENGTH = 4;
-
-/** A list element that only the denied object has. */
-interface Suspect {
-  /** The path of the list. */
-  readonly path: Path;
-  readonly index: number;
-  /** A comparable element that is expected to be allowed. */
-  readonly model: unknown;
-}
 
 /** The search for one cause of a denial. */
 interface Search {
@@ -110,12 +65,7 @@ export async function findPositionBypasses(
   denied: AdmissionObject,
 ): Promise<Finding[]> {
   const custom = await findCustomFields(attempt);
-  const isUnorderedList = (path: Path) =>
-    isKnownKind(written)
-      ? UNORDERED_LISTS.has(String(path.at(-1)))
-      : custom?.isFreeList(path) === true && !ORDERED_LISTS.test(String(path.at(-1)));
-  const hasSuspects = !listSuspects(isUnorderedList, written, denied).next().done;
-  if (!hasSuspects) return [];
+  if (listSuspects(written, denied, custom).length === 0) return [];
   const isValid = createValidator(written);
   const causes = await findCauses(
     listChanges(written, denied),
@@ -127,7 +77,7 @@ export async function findPositionBypasses(
     const forbidden = applyChanges(written, changes);
     const denial = await sendCreate(attempt, forbidden);
     const search = { attempt, custom, allowed: written, forbidden, denial, isValid };
-    for (const suspect of listSuspects(isUnorderedList, written, forbidden)) {
+    for (const suspect of listSuspects(written, forbidden, custom)) {
       const key = `position ${toFieldName(suspect.path)}`;
       if (attempt.knownFindings.has(key)) continue;
       const finding = await tryPositions(search, suspect);
@@ -150,10 +100,7 @@ async function tryPositions(search: Search, suspect: Suspect): Promise<UnkeyedFi
     const object = setAt(forbidden, path, elements);
     if (isValid(object)) placements.push({ place, object, result: await sendCreate(attempt, object) });
   }
-  // Ignore results in which a mutator changed the list, because it may have fixed or removed the element.
-  const bypass = placements.find(
-    ({ result }) => result.allowed && result.patches.every(({ patch }) => !touchesPath(patch, path)),
-  );
+  const bypass = placements.find(({ result }) => isAllowedWithList(result, path));
   if (bypass === undefined) return undefined;
   const dependsOnOrder = placements.some(({ result }) => isDenied(result));
   if (!dependsOnOrder && !(await forbidsElement(search, suspect, list))) return undefined;
@@ -242,53 +189,6 @@ async function isIntended(
   return isIntendedPlace(attempt, { allowedList: path, deniedList: path, hasCause });
 }
 
-const isContainerList = (path: Path) => CONTAINER_LISTS.includes(String(path.at(-1)));
-
-/** Yields the new elements of lists, each with an element of the allowed object. */
-function* listSuspects(
-  isUnorderedList: (path: Path) => boolean,
-  allowed: unknown,
-  denied: unknown,
-  path: Path = [],
-): Generator<Suspect> {
-  if (isRecord(denied)) {
-    for (const [key, value] of Object.entries(denied)) {
-      yield* listSuspects(isUnorderedList, getAt(allowed, [key]), value, [...path, key]);
-    }
-  } else if (Array.isArray(denied) && isUnorderedList(path)) {
-    const existing = listAt(allowed, []);
-    // Compare containers without their names: `listChanges` ignores names, so a moved container has another one's name.
-    const toContent = (item: unknown) => (isContainerList(path) ? { ...(item as Fields), name: "" } : item);
-    const added = [...denied.entries()].filter(
-      ([, element]) => !existing.some((other) => isEqualData(toContent(other), toContent(element))),
-    );
-    for (const [index, element] of added.slice(0, MAX_SUSPECTS)) {
-      const model = existing[index] ?? existing[0] ?? HARMLESS_ELEMENTS[String(path.at(-1))];
-      if (model !== undefined) yield { path, index, model };
-      yield* listSuspects(isUnorderedList, model, element, [...path, index]);
-    }
-  }
-}
-
-/** Names an unnamed Service port, because names are required as soon as there are several ports. */
-const withPortName = <T>(port: T): T =>
-  isRecord(port) && typeof port["port"] === "number" ? { name: `port-${port["port"]}`, ...port } : port;
-
-/** Changes the fields that must be unique in a list. The name in a reference, such as a mount or a subject, stays. */
-function toUnique(model: unknown, list: readonly unknown[], { kind }: AdmissionObject): unknown {
-  if (!isRecord(model)) return model;
-  const unique = { ...model };
-  const isTaken = (field: string) =>
-    unique[field] !== undefined && list.some((item) => getAt(item, [field]) === unique[field]);
-  for (const field of ["port", "containerPort"]) {
-    while (isTaken(field)) unique[field] = Number(unique[field]) + 1;
-  }
-  if (isTaken("mountPath")) unique["mountPath"] = "/extra";
-  const isReference = "mountPath" in model || "kind" in model;
-  if (isTaken("name") && !isReference) unique["name"] = "extra";
-  return kind === "Service" ? withPortName(unique) : unique;
-}
-
 /** Returns the allowed element with slightly different values in the fields in which the denied element differs. */
 function toSimilar(model: unknown, element: unknown, { altersNumbers = false } = {}): unknown {
   const alter = (value: unknown): unknown => {
@@ -302,13 +202,6 @@ function toSimilar(model: unknown, element: unknown, { altersNumbers = false } =
   };
   const changes = listChanges(element, model).map(({ path, value }) => ({ path, value: alter(value) }));
   return applyChanges(model, changes);
-}
-
-function touchesPath(patch: readonly { path: string }[], path: Path): boolean {
-  const pointer = `/${path.join("/")}/`;
-  return patch.some(
-    (operation) => `${operation.path}/`.startsWith(pointer) || pointer.startsWith(`${operation.path}/`),
-  );
 }
 
 /**
