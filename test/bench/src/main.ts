@@ -9,7 +9,7 @@ import { benchEveryday, type EverydayResults } from "./cpu/everyday.ts";
 import { benchCpu, benchFeatures } from "./cpu/sections.ts";
 import { benchExampleServer } from "./example-server.ts";
 import { buildCommit, REPOSITORY } from "./other-checkout.ts";
-import { installPeers } from "./peers/install.ts";
+import { installPeers, installToolPeers } from "./peers/install.ts";
 import { benchPeers, createControllerRuntimeVariant, drawComparison, type PeerResults } from "./peers/peers.ts";
 import { benchPromises } from "./promises.ts";
 import { cores } from "./server-process.ts";
@@ -18,6 +18,7 @@ import { benchOverload } from "./stress/overload.ts";
 import { benchRecovery } from "./stress/recovery.ts";
 import { soak } from "./stress/soak.ts";
 import { benchWaitingPlugin } from "./stress/waiting-plugin.ts";
+import { benchTools } from "./tools/tools.ts";
 import { benchWorstCases } from "./worst-cases/worst-cases.ts";
 
 const RESULTS_FILE = join(REPOSITORY, "test/bench/RESULTS.md");
@@ -34,6 +35,7 @@ const SECTIONS = {
   example: "peak memory of the example server",
   overload: "load shedding and probes under overload",
   "api-server": "latency through a real kube-apiserver",
+  tools: "CPU time and peak memory of --help, review, types, doctor and PluginTester; requires GNU time",
 };
 
 type Section = keyof typeof SECTIONS;
@@ -46,13 +48,15 @@ interface ChartResults {
 
 const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${name.padEnd(18)}${description}`);
 
-const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--rounds N] [--seconds N] [--out FILE]
+const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--job REGEXP] [--rounds N] [--seconds N] [--out FILE]
 
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
-  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, recovery and example
+  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, recovery, example and tools
   --peers           adds the peers section, which requires Go. Together with the everyday section, it draws
-                    docs/benchmark.svg (or an SVG next to --out)
+                    docs/benchmark.svg (or an SVG next to --out). Adds conftest and json-schema-to-typescript to the
+                    tools section, which requires micromamba. With --only tools, it does nothing else
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
+  --job REGEXP      runs only these jobs of the tools section, such as review-1000 or "help|types.*"
   --rounds N        measured rounds; new processes are warmed up after every three (default 6)
   --seconds N       approximate seconds of load in each round (default 4)
   --no-warm-up      skips the warm-up before measuring CPU time; only useful for testing the benchmark itself
@@ -93,6 +97,7 @@ const { values } = parseArgs({
     seconds: { type: "string", default: "4" },
     peers: { type: "boolean", default: false },
     only: { type: "string" },
+    job: { type: "string" },
     "warm-up": { type: "boolean", default: true },
     out: { type: "string" },
   },
@@ -112,6 +117,7 @@ async function bench(rounds: number, seconds: number): Promise<void> {
   const selected = selectSections();
   // A failed installation should stop the run before it overwrites any results.
   if (selected.includes("peers")) installPeers(log);
+  if (selected.includes("tools") && values.peers) installToolPeers(log);
   const outputFile = getOutputFile();
   // Only --soak measures this table, so keep the published one.
   const soakTable = outputFile === RESULTS_FILE ? /\n### Soak.*/s.exec(readFileSync(outputFile, "utf8"))?.[0] : "";
@@ -164,13 +170,14 @@ function createRunners(
     example: () => benchExampleServer(other, folder, Math.ceil(rounds / 3), log),
     overload: () => benchOverload(certificate, log),
     "api-server": () => benchApiServer(certificate, rounds, log),
+    tools: async () => benchTools(folder, { other, peers: values.peers, filter: values.job, rounds, log }),
   };
 }
 
 function selectSections(): Section[] {
   const sections = Object.keys(SECTIONS) as Section[];
   const names: string[] = values.only?.split(",") ?? sections.filter((name) => name !== "peers");
-  if (values.peers) names.push("peers");
+  if (values.peers && values.only !== "tools") names.push("peers");
   const unknown = names.find((name) => !Object.hasOwn(SECTIONS, name));
   if (unknown !== undefined) throw new Error(`Unknown section "${unknown}". Choose from: ${sections.join(", ")}.`);
   return sections.filter((name) => names.includes(name));
@@ -179,7 +186,8 @@ function selectSections(): Section[] {
 function getOutputFile(): string {
   if (values.out !== undefined) return resolve(values.out);
   // A partial run must not replace the published results.
-  return values.only === undefined && values["warm-up"] ? RESULTS_FILE : join(REPOSITORY, ".cache/benchmark.md");
+  const isComplete = values.only === undefined && values.job === undefined && values["warm-up"];
+  return isComplete ? RESULTS_FILE : join(REPOSITORY, ".cache/benchmark.md");
 }
 
 function getChartFile(): string {
@@ -198,6 +206,7 @@ function formatHeading(rounds: number): string {
   if (values.against !== undefined) flags.push(`--against ${values.against}`);
   if (values.peers) flags.push("--peers");
   if (values.only !== undefined) flags.push(`--only ${values.only}`);
+  if (values.job !== undefined) flags.push(`--job "${values.job}"`);
   if (!values["warm-up"]) flags.push("--no-warm-up");
   return `# Benchmarks
 

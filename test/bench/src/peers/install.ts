@@ -4,9 +4,10 @@ import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "no
 import { join } from "node:path";
 import { CACHE, REPOSITORY } from "../other-checkout.ts";
 
-type Peer = "controller-runtime" | "pepr";
+type Peer = "controller-runtime" | "pepr" | "conftest" | "json-schema-to-typescript";
 
 const SOURCES = join(REPOSITORY, "test/bench/peers");
+const NPM_CI = ["ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"];
 
 /** Builds the peers in the user's cache, unless an earlier run has built the same sources. */
 export function installPeers(log: (line: string) => void): void {
@@ -14,7 +15,16 @@ export function installPeers(log: (line: string) => void): void {
     throw new Error("Cannot build the controller-runtime webhook: go is not on the PATH. Install Go 1.27 or later.");
   }
   install("controller-runtime", "go", ["build", "-buildvcs=false", "-o", "webhook", "."], log);
-  install("pepr", "npm", ["ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"], log);
+  install("pepr", "npm", NPM_CI, log);
+}
+
+/** Installs the peers of the command-line tools, like `installPeers`. */
+export function installToolPeers(log: (line: string) => void): void {
+  if (!existsSync(getMarker("conftest")) && spawnSync("micromamba", ["--version"]).error) {
+    throw new Error("Cannot install conftest: micromamba is not on the PATH.");
+  }
+  install("conftest", "micromamba", ["create", "--yes", "--quiet", "--prefix", "./env", "-f", "environment.yml"], log);
+  install("json-schema-to-typescript", "npm", NPM_CI, log);
 }
 
 /** Returns a peer's folder in the cache. Its name has a hash of the sources, so that an edit triggers a rebuild. */

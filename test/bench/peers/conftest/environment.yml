@@ -1,0 +1,4 @@
+channels:
+  - conda-forge
+dependencies:
+  - conftest=0.68.0

@@ -1,0 +1,69 @@
+import { join } from "node:path";
+import { getPeerFolder } from "../peers/install.ts";
+import type { Measurement } from "./measure-process.ts";
+import { writeReviewInput } from "./review-input.ts";
+import { writeTypesInput } from "./types-input.ts";
+
+export interface Run {
+  readonly command: readonly string[];
+  /** Returns whether the process did the whole job. One that fails early would look fast. */
+  isComplete(measurement: Measurement): boolean;
+}
+
+export interface PreparedJob {
+  /** Returns the run of a built checkout. */
+  toRun(checkout: string): Run;
+  readonly peer?: Run & { readonly name: string };
+}
+
+export interface Job {
+  readonly name: string;
+  /** Writes the input into an empty folder, in which the commands then run. */
+  prepare(folder: string): PreparedJob;
+}
+
+export const JOBS: readonly Job[] = [
+  { name: "help", prepare: prepareHelp },
+  ...createJobs("review", [10, 1000, 10_000], prepareReview),
+  ...createJobs("types", [1, 10, 100], prepareTypes),
+];
+
+function createJobs(name: string, sizes: number[], prepare: (folder: string, size: number) => PreparedJob): Job[] {
+  return sizes.map((size) => ({ name: `${name}-${size}`, prepare: (folder) => prepare(folder, size) }));
+}
+
+function toCommand(checkout: string, ...args: string[]): string[] {
+  return [process.execPath, join(checkout, "tools/cli/dist/main.js"), ...args];
+}
+
+function prepareHelp(): PreparedJob {
+  return {
+    toRun: (checkout) => ({ command: toCommand(checkout, "--help"), isComplete: ({ exitCode }) => exitCode === 0 }),
+  };
+}
+
+function prepareReview(folder: string, count: number): PreparedJob {
+  const violations = writeReviewInput(folder, count);
+  const conftest = getPeerFolder("conftest");
+  return {
+    toRun: (checkout) => ({
+      command: toCommand(checkout, "review", "manifests"),
+      isComplete: ({ stdout }) => stdout.includes(`${count} objects: ${violations} denied`),
+    }),
+    peer: {
+      name: "conftest",
+      command: [join(conftest, "env/bin/conftest"), "test", "--policy", join(conftest, "policy.rego"), "manifests"],
+      isComplete: ({ stdout }) => new Set(stdout.match(/\w+\/[\w-]+(?=: )/g)).size === violations,
+    },
+  };
+}
+
+function prepareTypes(folder: string, count: number): PreparedJob {
+  writeTypesInput(join(folder, "crds"), count);
+  const isComplete = ({ stdout }: Measurement) => stdout.match(/^export interface Widget\d+V1 /gm)?.length === count;
+  const script = join(getPeerFolder("json-schema-to-typescript"), "generate.mjs");
+  return {
+    toRun: (checkout) => ({ command: toCommand(checkout, "types", "crds"), isComplete }),
+    peer: { name: "json-schema-to-typescript", command: [process.execPath, script, "crds"], isComplete },
+  };
+}

@@ -1,0 +1,88 @@
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { formatTable } from "../markdown.ts";
+import { type OtherCheckout, REPOSITORY } from "../other-checkout.ts";
+import { formatMedianAndRange, median } from "../statistics.ts";
+import { JOBS, type Job, type Run } from "./jobs.ts";
+import { measureProcess, type Usage } from "./measure-process.ts";
+
+/** A job starts no further round after this much CPU time, so that the large ones don't take minutes each. */
+const SECONDS_PER_JOB = 20;
+
+export interface ToolsOptions {
+  readonly other: OtherCheckout | undefined;
+  readonly peers: boolean;
+  /** Selects the jobs whose whole names match this regular expression. */
+  readonly filter: string | undefined;
+  readonly rounds: number;
+  log(line: string): void;
+}
+
+interface Variant {
+  readonly name: string;
+  readonly run: Run;
+  readonly samples: Usage[];
+}
+
+/** Measures the CPU time and the peak memory of the command-line tools, as whole processes. */
+export function benchTools(folder: string, options: ToolsOptions): string {
+  const pattern = new RegExp(`^(?:${options.filter ?? ".*"})$`);
+  const jobs = JOBS.filter(({ name }) => pattern.test(name));
+  if (jobs.length === 0) throw new Error(`No job matches. Choose from: ${JOBS.map(({ name }) => name).join(", ")}.`);
+  const rows = jobs.flatMap((job) => {
+    const jobRows = toRows(job, measureJob(job, join(folder, job.name), options));
+    for (const row of jobRows) options.log(row.join("  "));
+    return jobRows;
+  });
+  const header = [
+    "Job",
+    "Tool",
+    "Rounds",
+    "CPU time (s)",
+    "Peak memory (MiB)",
+    "Gatewright / tool: CPU time",
+    "Memory",
+  ];
+  return formatTable("Command-line tools", header, rows);
+}
+
+function measureJob(job: Job, folder: string, { other, peers, rounds }: ToolsOptions): Variant[] {
+  mkdirSync(folder);
+  const { toRun, peer } = job.prepare(folder);
+  const variants: Variant[] = [{ name: "Gatewright", run: toRun(REPOSITORY), samples: [] }];
+  if (other) variants.push({ name: other.name, run: toRun(other.folder), samples: [] });
+  if (peers && peer) variants.push({ name: peer.name, run: peer, samples: [] });
+  let seconds = 0;
+  for (let round = 0; round < rounds && seconds < SECONDS_PER_JOB; round++) {
+    for (const { name, run, samples } of variants) {
+      const measurement = measureProcess(run.command, folder);
+      if (!run.isComplete(measurement)) {
+        const output = `${measurement.stdout.slice(-1000)}${measurement.stderr.slice(-1000)}`;
+        throw new Error(`${name} did not complete the job ${job.name}:\n${output}`);
+      }
+      samples.push({ seconds: measurement.seconds, mebibytes: measurement.mebibytes });
+      seconds += measurement.seconds;
+    }
+  }
+  return variants;
+}
+
+function toRows(job: Job, variants: readonly Variant[]): string[][] {
+  const ours = variants[0]?.samples ?? [];
+  return variants.map(({ name, samples }) => {
+    const getValues = (key: keyof Usage) => samples.map((sample) => sample[key]);
+    const formatRatio = (key: keyof Usage) =>
+      samples === ours
+        ? ""
+        : median(ours.map((sample, round) => sample[key] / (samples[round] as Usage)[key])).toFixed(2);
+    return [
+      job.name,
+      name,
+      String(samples.length),
+      formatMedianAndRange(getValues("seconds")),
+      median(getValues("mebibytes")).toFixed(0),
+      formatRatio("seconds"),
+      formatRatio("mebibytes"),
+    ];
+  });
+}
