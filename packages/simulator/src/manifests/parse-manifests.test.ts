@@ -29,6 +29,10 @@ const scalars: readonly [value: unknown, ...scalars: string[]][] = [
 const documents: readonly [text: string, ...objects: unknown[]][] = [
   ['a:\n  b: "x \\"\n\ny"\n  c: \'d\ne\'', { a: { b: 'x "\ny', c: "d e" } }],
   ["a:\n- b: [\n  c, '\n]'\n]\n  d: e", { a: [{ b: ["c", " ]"], d: "e" }] }],
+  ["a: &a [\n  b\n]\nc: !!seq [\nd\n]", { a: ["b"], c: ["d"] }],
+  ["a: 'b'#c\nd: [e]#f\ng: |#h\n  i", { a: "b", d: ["e"], g: "i\n" }],
+  ["a:\t[b,\t'c,\td'\t]\ne: {f:\tg\th}", { a: ["b", "c,\td"], e: { f: "g\th" } }],
+  ["a: !<tag:yaml.org,2002:int> '1'\n__proto__: b", JSON.parse('{"a": 1, "__proto__": "b"}')],
   ["a: |\n ---\n b", { a: "---\nb\n" }],
   ['{"a":1}{"b":2}\n\n{"c":{"d":"}"}}', { a: 1 }, { b: 2 }, { c: { d: "}" } }],
   ["a: 1\n--- # x\nb: 2\n---\n---\n\n---\nc: 3", { a: 1 }, { b: 2 }, { c: 3 }],
@@ -70,6 +74,9 @@ describe("parseManifests(file, text)", () => {
   it("rejects texts that kubectl rejects, with the line of the error", () => {
     for (const [text, error] of Object.entries({
       "a: b\nc: [1": /^2:\d+ invalid YAML: /,
+      "a: [1\nb: 2": /^2:1 invalid YAML: a quote or a bracket is not closed$/,
+      "a: b\u001b": /^1:5 invalid YAML: .* non-printable characters$/,
+      ["[".repeat(100_000)]: /^1:\d+ invalid YAML: nesting exceeded/,
       "a: 1\n--- b: 2": /^2:1 .* --- must be on a line by itself$/,
       "kind: A\n---\nkind: A\nmetadata: *a": /^4:11 .* there is no anchor &a$/,
       "a: &a [*a]": /^1:\d+ .* contains itself$/,
@@ -115,6 +122,13 @@ items:
     expect(source?.locate?.("/webhooks/0/timeoutSeconds")).to.deep.equal({ line: 7, column: 9 });
     const objects = parseManifests("f.json", '{"a": 1}\n{\n"a": 2}\n');
     expect(objects.map(({ locate }) => locate?.("/a")?.line)).to.deep.equal([1, 3]);
+  });
+
+  it("locates each kind of value at its first character", () => {
+    const text = "a: 'b'\nc: &c # |\n  | # >\n  d\ne:\nf: *c\ng: [\nh\n]\ni:\n- j\n-\n";
+    const [source] = parseManifests("f.yaml", text);
+    const positions = ["/a", "/c", "/e", "/f", "/g/0", "/i/1"].map((pointer) => source?.locate?.(pointer));
+    expect(positions.map((place) => `${place?.line}:${place?.column}`).join(" ")).to.equal("1:4 3:3 5:3 6:4 8:1 12:2");
   });
 
   it("expands many aliases, but rejects a billion laughs attack", () => {

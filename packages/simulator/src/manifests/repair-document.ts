@@ -1,0 +1,68 @@
+/** Rewrites text that kubectl accepts, but the YAML library doesn't, without changing its meaning or its lines. */
+import type { YAMLException } from "js-yaml";
+
+/** The library's reason for a line in quotes or brackets that isn't indented, or that has a tab. */
+export const BAD_INDENTATION = "deficient indentation";
+
+/**
+ * Matches a line up to a value in quotes or brackets, such as `  - args: ` before `[`, or the whole header of a block
+ * scalar, such as `  script: |`. Captures the indentation with its dashes, and the block scalar's `|` or `>`.
+ */
+const VALUE_START =
+  /^\ufeff?( *(?:- +)*)(?:(?:"[^"\n]*" *|'[^'\n]*' *|(?:[^\s"'#[{-]|-\S)(?:(?!\s#).)*?):[ \t]+)?(?:[&!]\S* +)*(?:([|>]).*|(?=["'[{]))/gm;
+const QUOTED = /^(?:'(?:[^']|'')*'|"(?:[^"\\]|\\[^])*")/;
+/** Matches brackets, and also whole strings and comments, so that the brackets in them aren't counted. */
+const BRACKET_TOKENS = /'[^']*'|"(?:[^"\\]|\\.)*"|#.*|[[\]{}]/g;
+/** Deeper than the key of any realistic manifest. YAML ignores this indentation in quotes and brackets. */
+export const DEEP_INDENT = " ".repeat(100);
+const UNINDENTED_LINE = new RegExp(`\\n(?!${DEEP_INDENT})`, "g");
+/** Matches the tabs beside a separator, and also whole strings, so that their tabs are kept. */
+const SEPARATING_TABS = /"(?:[^"\\]|\\.)*"?|'[^']*'?|([:,[{][ \t]+|[ \t]+(?=[,\]}]|$))/g;
+
+/** Returns the text without the cause of an error, or unchanged if kubectl would reject it too. */
+export function repairDocument(text: string, { reason, mark }: YAMLException): string {
+  const before = text.slice(0, mark?.position);
+  const after = text.slice(before.length);
+  // A comment needs no space before it, as in `"a"#b`.
+  if (after.startsWith("#") && /\S/.test(before.slice(-1))) return `${before} ${after}`;
+  if (reason !== BAD_INDENTATION) return text;
+  const lineStart = before.lastIndexOf("\n") + 1;
+  const line = before.slice(lineStart);
+  const spaced = line.replaceAll(SEPARATING_TABS, (match, space?: string) => space?.replaceAll("\t", " ") ?? match);
+  if (spaced !== line) return before.slice(0, lineStart) + spaced + after;
+  return indentValues(text);
+}
+
+/**
+ * Indents all values in quotes or brackets that have several lines. kubectl accepts such lines without indentation, but
+ * the YAML library does not.
+ */
+function indentValues(text: string): string {
+  let indented = "";
+  let end = 0;
+  for (const match of text.matchAll(VALUE_START)) {
+    // Skip matches inside the previous value.
+    if (match.index < end) continue;
+    const [start, indentation = "", blockIndicator] = match;
+    const isBlock = blockIndicator !== undefined;
+    const offset = match.index + start.length;
+    const remainingText = text.slice(offset);
+    // A block scalar extends over all lines that are blank, or indented deeper than its key.
+    const pattern = isBlock ? new RegExp(`^(?:\\n(?: {${indentation.length + 1}}.*| *$))*`, "m") : QUOTED;
+    const value = pattern.exec(remainingText)?.[0] ?? remainingText.slice(0, getBracketedLength(remainingText));
+    indented += text.slice(end, offset);
+    indented += isBlock ? value : value.replaceAll(UNINDENTED_LINE, `\n${DEEP_INDENT}`);
+    end = offset + value.length;
+  }
+  return indented + text.slice(end);
+}
+
+/** Returns the length of the list or map in brackets at the start of a text, or 0 if it's never closed. */
+function getBracketedLength(text: string): number {
+  let depth = 0;
+  for (const { 0: token, index } of text.matchAll(BRACKET_TOKENS)) {
+    if (token === "[" || token === "{") depth++;
+    if ((token === "]" || token === "}") && --depth === 0) return index + 1;
+  }
+  return 0;
+}
