@@ -170,7 +170,7 @@ function createRunners(
     example: () => benchExampleServer(other, folder, Math.ceil(rounds / 3), log),
     overload: () => benchOverload(certificate, log),
     "api-server": () => benchApiServer(certificate, rounds, log),
-    tools: async () => benchTools(folder, { other, peers: values.peers, filter: values.job, rounds, log }),
+    tools: () => benchTools(folder, { other, peers: values.peers, filter: values.job, rounds, log }),
   };
 }
 

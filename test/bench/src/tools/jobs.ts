@@ -1,7 +1,10 @@
+import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { getPeerFolder } from "../peers/install.ts";
+import { writeDoctorInput } from "./doctor-input.ts";
 import type { Measurement } from "./measure-process.ts";
 import { writeReviewInput } from "./review-input.ts";
+import { writeTesterSuite } from "./tester-suite.ts";
 import { writeTypesInput } from "./types-input.ts";
 
 export interface Run {
@@ -12,7 +15,7 @@ export interface Run {
 
 export interface PreparedJob {
   /** Returns the run of a built checkout. */
-  toRun(checkout: string): Run;
+  toRun(checkout: string): Run | Promise<Run>;
   readonly peer?: Run & { readonly name: string };
 }
 
@@ -26,6 +29,8 @@ export const JOBS: readonly Job[] = [
   { name: "help", prepare: prepareHelp },
   ...createJobs("review", [10, 1000, 10_000], prepareReview),
   ...createJobs("types", [1, 10, 100], prepareTypes),
+  ...createJobs("doctor", [20, 200], prepareDoctor),
+  ...createJobs("tester", [40, 400], prepareTester),
 ];
 
 function createJobs(name: string, sizes: number[], prepare: (folder: string, size: number) => PreparedJob): Job[] {
@@ -65,5 +70,24 @@ function prepareTypes(folder: string, count: number): PreparedJob {
   return {
     toRun: (checkout) => ({ command: toCommand(checkout, "types", "crds"), isComplete }),
     peer: { name: "json-schema-to-typescript", command: [process.execPath, script, "crds"], isComplete },
+  };
+}
+
+function prepareDoctor(folder: string, webhooks: number): PreparedJob {
+  return {
+    toRun: async (checkout) => ({
+      command: toCommand(checkout, ...(await writeDoctorInput(folder, webhooks))),
+      isComplete: ({ stdout }) => stdout.includes(`${webhooks} webhooks`),
+    }),
+  };
+}
+
+function prepareTester(folder: string, cases: number): PreparedJob {
+  return {
+    // Each checkout needs its own folder, because the suite imports that checkout's packages.
+    toRun: async (checkout) => ({
+      command: [process.execPath, ...(await writeTesterSuite(await mkdtemp(join(folder, "suite-")), cases, checkout))],
+      isComplete: ({ exitCode }) => exitCode === 0,
+    }),
   };
 }

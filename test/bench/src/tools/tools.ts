@@ -7,7 +7,7 @@ import { JOBS, type Job, type Run } from "./jobs.ts";
 import { measureProcess, type Usage } from "./measure-process.ts";
 
 /** A job starts no further round after this much CPU time, so that the large ones don't take minutes each. */
-const SECONDS_PER_JOB = 20;
+const SECONDS_PER_JOB = 10;
 
 export interface ToolsOptions {
   readonly other: OtherCheckout | undefined;
@@ -25,15 +25,16 @@ interface Variant {
 }
 
 /** Measures the CPU time and the peak memory of the command-line tools, as whole processes. */
-export function benchTools(folder: string, options: ToolsOptions): string {
+export async function benchTools(folder: string, options: ToolsOptions): Promise<string> {
   const pattern = new RegExp(`^(?:${options.filter ?? ".*"})$`);
   const jobs = JOBS.filter(({ name }) => pattern.test(name));
   if (jobs.length === 0) throw new Error(`No job matches. Choose from: ${JOBS.map(({ name }) => name).join(", ")}.`);
-  const rows = jobs.flatMap((job) => {
-    const jobRows = toRows(job, measureJob(job, join(folder, job.name), options));
+  const rows: string[][] = [];
+  for (const job of jobs) {
+    const jobRows = toRows(job, await measureJob(job, join(folder, job.name), options));
     for (const row of jobRows) options.log(row.join("  "));
-    return jobRows;
-  });
+    rows.push(...jobRows);
+  }
   const header = [
     "Job",
     "Tool",
@@ -46,11 +47,11 @@ export function benchTools(folder: string, options: ToolsOptions): string {
   return formatTable("Command-line tools", header, rows);
 }
 
-function measureJob(job: Job, folder: string, { other, peers, rounds }: ToolsOptions): Variant[] {
+async function measureJob(job: Job, folder: string, { other, peers, rounds }: ToolsOptions): Promise<Variant[]> {
   mkdirSync(folder);
   const { toRun, peer } = job.prepare(folder);
-  const variants: Variant[] = [{ name: "Gatewright", run: toRun(REPOSITORY), samples: [] }];
-  if (other) variants.push({ name: other.name, run: toRun(other.folder), samples: [] });
+  const variants: Variant[] = [{ name: "Gatewright", run: await toRun(REPOSITORY), samples: [] }];
+  if (other) variants.push({ name: other.name, run: await toRun(other.folder), samples: [] });
   if (peers && peer) variants.push({ name: peer.name, run: peer, samples: [] });
   let seconds = 0;
   for (let round = 0; round < rounds && seconds < SECONDS_PER_JOB; round++) {
