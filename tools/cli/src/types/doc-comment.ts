@@ -7,10 +7,12 @@ const MAX_SUMMARY_LENGTH = 240;
  */
 export function toDocComment(description: string | undefined, indent = ""): string {
   const text = (description ?? "").replaceAll("*/", "*\\/");
-  const [firstParagraph = ""] = text.split(/\n\s*\n/);
+  const [firstParagraph = ""] = text.split(/\n\s*\n/, 1);
   // Ignore the list of enum values, because a deprecated value, such as a Pod's phase `Unknown`, leaves the field valid.
   const [fieldText = ""] = text.split("Possible enum values:");
-  const deprecation = /\bDeprecated: (.*)/.exec(collapseWhitespace(fieldText))?.[1];
+  const deprecation = fieldText.includes("Deprecated:")
+    ? /\bDeprecated: (.*)/.exec(collapseWhitespace(fieldText))?.[1]
+    : undefined;
   const summary = truncateAtSentence(withoutTrailers(collapseWhitespace(firstParagraph)));
   const lines = wrap(summary, LINE_WIDTH - indent.length);
   if (deprecation !== undefined) {
@@ -22,7 +24,8 @@ export function toDocComment(description: string | undefined, indent = ""): stri
 }
 
 function collapseWhitespace(text: string): string {
-  return text.replaceAll(/\s+/g, " ").trim();
+  // Leave single spaces alone, which is several times faster than replacing them.
+  return text.replaceAll(/\s{2,}|[^\S ]/g, " ").trim();
 }
 
 /** Removes the deprecation notice, which becomes a tag, and the generic link to the API conventions. */
@@ -45,16 +48,19 @@ function getFirstSentence(text: string): string {
   return periodIndex === -1 ? text : text.slice(0, periodIndex + 1);
 }
 
+/** @param text - words with single spaces between them */
 function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
-  for (const word of text.split(" ").filter((part) => part !== "")) {
-    const line = lines.at(-1);
+  let start = 0;
+  for (let space = text.indexOf(" "); space !== -1;) {
+    const nextSpace = text.indexOf(" ", space + 1);
+    const wordEnd = nextSpace === -1 ? text.length : nextSpace;
     // Never wrap before an @, which would start a JSDoc tag.
-    if (line === undefined || (line.length + word.length >= width && !word.startsWith("@"))) {
-      lines.push(word);
-    } else {
-      lines[lines.length - 1] = `${line} ${word}`;
+    if (wordEnd - start > width && text[space + 1] !== "@") {
+      lines.push(text.slice(start, space));
+      start = space + 1;
     }
+    space = nextSpace;
   }
-  return lines;
+  return text === "" ? lines : [...lines, text.slice(start)];
 }

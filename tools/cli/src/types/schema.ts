@@ -71,5 +71,7 @@ export function isAlwaysPresent({ required, properties }: Schema, name: string):
 /** Returns the lines of a field in an interface, with its docstring. */
 export function formatField({ name, type, optional = false, description }: Field): string {
   const key = /^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name);
-  return `${toDocComment(description, "  ")}  ${key}${optional ? "?" : ""}: ${type.replaceAll("\n", "\n  ")};\n`;
+  // With a string as the pattern, V8 would keep each line as a separate piece, which triples the memory.
+  const indented = type.replaceAll(/\n/g, "\n  ");
+  return `${toDocComment(description, "  ")}  ${key}${optional ? "?" : ""}: ${indented};\n`;
 }

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { builtinTypes, findBuiltinType } from "./builtin-types.ts";
 import type { Definition, Version } from "./definition.ts";
 import { toDocComment } from "./doc-comment.ts";
@@ -13,21 +14,27 @@ type Augmentation = Record<"Kinds" | "Scopes" | "ServedOperations", Field[]>;
 interface FileState {
   readonly usedBuiltins: Set<string>;
   readonly exportedNames: Set<string>;
-  /** The inline types of the nested objects that occur more than once. */
+  readonly toTypeId: ToTypeId;
+  /** The IDs of the nested objects that occur more than once. */
   readonly repeatedTypes: ReadonlySet<string>;
-  /** The names of the repeated objects that are declared already, by inline type. */
+  /** The names of the repeated objects that are declared already, by ID. */
   readonly sharedNames: Map<string, string>;
 }
 
 /** Returns the type of a nested object with fields, which is the value or an item of the field `name`. */
 type ToNestedType = (schema: Schema, name: string) => string;
 
+/** Returns the name of a built-in type, or else a hash in braces, which objects with the same type share. */
+type ToTypeId = (schema: Schema) => string;
+
 /** Returns a module that exports a type for each version, such as `ReminderV1`, and adds them to `Kinds`. */
 export function generateTypesFile(definitions: readonly Definition[]): string {
+  const toTypeId = createTypeIds();
   const file: FileState = {
     usedBuiltins: new Set(),
     exportedNames: new Set(),
-    repeatedTypes: findRepeatedTypes(definitions),
+    toTypeId,
+    repeatedTypes: findRepeatedTypes(definitions, toTypeId),
     sharedNames: new Map(),
   };
   const declarations: string[] = [];
@@ -86,28 +93,41 @@ function formatAugmentation(augmentation: Augmentation): string {
   return `declare module "@gatewright/core" {\n${interfaces.join("")}}\n`;
 }
 
-/** Returns the name of a built-in type, or else an object literal in which nested objects are written out too. */
-function toInlineType(schema: Schema): string {
-  return findBuiltinType(schema) ?? formatObject(schema, getFields(schema, toInlineType));
+/** Formats each object only once, with IDs for its nested objects, so that the work doesn't grow with the depth. */
+function createTypeIds(): ToTypeId {
+  const ids = new Map<Schema, string>();
+  const createId = (schema: Schema) => {
+    const digest = hash("sha256", formatObject(schema, getFields(schema, toTypeId)), "base64");
+    return `{${digest}}`;
+  };
+  const toTypeId: ToTypeId = (schema) => {
+    const id = ids.get(schema) ?? findBuiltinType(schema) ?? createId(schema);
+    ids.set(schema, id);
+    return id;
+  };
+  return toTypeId;
 }
 
 /**
  * Returns the nested types that occur more than once, so that each is declared only once. A CRD has no references, so
  * it can contain hundreds of copies of a type such as a Secret key selector.
  */
-function findRepeatedTypes(definitions: readonly Definition[]): Set<string> {
+function findRepeatedTypes(definitions: readonly Definition[], toTypeId: ToTypeId): Set<string> {
   const seen = new Set<string>();
   const repeated = new Set<string>();
   // `getFields` is only used to walk the schemas here, so its result is discarded.
   const visit: ToNestedType = (schema) => {
-    const text = toInlineType(schema);
-    if (seen.has(text)) repeated.add(text);
-    else if (text.startsWith("{")) getFields(schema, visit);
-    seen.add(text);
-    return text;
+    const id = toTypeId(schema);
+    if (seen.has(id)) repeated.add(id);
+    else if (id.startsWith("{")) getFields(schema, visit);
+    seen.add(id);
+    return id;
   };
   for (const { schema } of definitions.flatMap(({ versions }) => versions)) {
-    getFields(schema, (topLevel) => formatObject(topLevel, getFields(topLevel, visit)));
+    getFields(schema, (topLevel) => {
+      getFields(topLevel, visit);
+      return "";
+    });
   }
   return repeated;
 }
@@ -127,12 +147,12 @@ function declareVersion(name: string, { group, kind }: Definition, version: Vers
     return builtin ?? formatObject(object, getFields(object, toNestedType));
   };
   const toNestedType: ToNestedType = (object, field) => {
-    const text = toInlineType(object);
-    if (!text.startsWith("{") || !file.repeatedTypes.has(text)) return toUnsharedType(object);
+    const id = file.toTypeId(object);
+    if (!id.startsWith("{") || !file.repeatedTypes.has(id)) return toUnsharedType(object);
     // Prefix a nested spec or status, because the plain names are reserved for the top-level fields.
     const suffix = field.replace(/^(?:spec|status)$/i, "nested-$&");
-    const type = file.sharedNames.get(text) ?? declare(suffix, toUnsharedType(object));
-    file.sharedNames.set(text, type);
+    const type = file.sharedNames.get(id) ?? declare(suffix, toUnsharedType(object));
+    file.sharedNames.set(id, type);
     return type;
   };
   const fields = getFields(schema, toUnsharedType)
@@ -190,7 +210,7 @@ function formatObject(schema: Schema, fields: readonly Field[]): string {
 
 /** Escapes tags, which could instruct the compiler, and removes control characters, which could hide text. */
 function getDescription({ description }: Schema): string | undefined {
-  return description?.replaceAll(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, "").replaceAll(/(?<!\w)@/g, "\\@");
+  return description?.replaceAll(/[^\P{Cc}\n\t]|\p{Cf}/gu, "").replaceAll(/(?<!\w)@/g, "\\@");
 }
 
 /** Converts text to an identifier: `example.com-Reminder-v1` becomes `ExampleComReminderV1`. */
