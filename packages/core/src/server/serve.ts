@@ -2,9 +2,9 @@ import { ConfigurationError, GatewrightError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";
 import { createLogger } from "./create-logger.ts";
-import { type Server, startServer } from "./create-server.ts";
 import type { ServerOptions } from "./options.ts";
 import { DEFAULT_GRACE_SECONDS } from "./shutdown.ts";
+import type { Server } from "./start-server.ts";
 
 /** How long the process gets to exit by itself after the server has closed, or has failed to start. */
 const EXIT_DELAY_MS = 1_000;
@@ -56,6 +56,7 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
     if (!isClosing) close();
   });
   try {
+    const { startServer } = await import("./start-server.ts");
     server = await startServer({ ...options, log, watchdog: options.watchdog ?? true }, () => hasCrashed);
   } catch (error) {
     process.stderr.write(`${formatStartError(error)}\n`);
