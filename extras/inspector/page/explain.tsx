@@ -1,6 +1,6 @@
 import type { AdmissionRequest } from "@gatewright/core";
+import type { WebhookMatch } from "@gatewright/simulator";
 import { useEffect, useState } from "preact/hooks";
-import type { WebhookMatch } from "../src/api.ts";
 import { post } from "./connection.ts";
 import { RequestForm } from "./request-form.tsx";
 

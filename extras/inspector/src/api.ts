@@ -50,5 +50,3 @@ export interface ReplayResult {
   readonly before: RecordedReview;
   readonly after: RecordedReview;
 }
-
-export type { WebhookMatch } from "@gatewright/simulator";

@@ -4,17 +4,11 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
 import type { AdmissionRequest } from "@gatewright/core";
+import type { WebhookMatch } from "@gatewright/simulator";
 import { Router } from "@koa/router";
 import Koa from "koa";
 import readBody from "raw-body";
-import type {
-  InspectorEvent,
-  InspectorState,
-  ReplayRequest,
-  ReplayResult,
-  ReviewRequest,
-  WebhookMatch,
-} from "./api.ts";
+import type { InspectorEvent, InspectorState, ReplayRequest, ReplayResult, ReviewRequest } from "./api.ts";
 import { EventStreams } from "./event-streams.ts";
 import type { RecordedReview } from "./recorded-review.ts";
 import type { ReviewStore } from "./review-store.ts";

@@ -50,7 +50,7 @@ describe("applyDefaults(object)", () => {
       metadata: { name: "a", uid: "1" },
     };
     const pod = createPod(deployment);
-    const added = jsonPatch.compare(pod, applyDefaults(pod as unknown as KubernetesObject));
+    const added = jsonPatch.compare(pod, applyDefaults(pod));
     expect(added.map(({ op, path }) => `${op} ${path}`)).to.have.members([
       "add /spec/containers/0/volumeMounts",
       "add /spec/volumes",

@@ -24,7 +24,7 @@ describe("explainMatch(connection, configurations, request)", () => {
     };
     const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop", labels: { team: "a" } } };
     const request = creates({ apiVersion: "v1", kind: "Pod", metadata: { name: "web", namespace: "shop" }, spec: {} });
-    const matches = await explainMatch(createFakeCluster({ objects: [namespace] }), [configuration as never], request);
+    const matches = await explainMatch(createFakeCluster({ objects: [namespace] }), [configuration], request);
     expect(matches.map(({ answer, reason }) => reason ?? answer)).to.deep.equal([
       "called",
       'the namespaceSelector excludes the namespace shop, by "team in (b)"',

@@ -1,6 +1,6 @@
 /** What Flux, Argo CD and similar tools do with the manifests that they deploy. */
 import { dirname, join, resolve, sep } from "node:path";
-import { builtinResources } from "@gatewright/core";
+import { type AdmissionObject, builtinResources } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/k8s";
 import { getNamespace } from "@gatewright/simulator";
 import type { NotReviewed } from "@gatewright/simulator/manifests";
@@ -91,7 +91,8 @@ export function resolveDeployments(cwd: string, manifests: readonly Manifest[]):
         const message = EXPANDED_KINDS[getType(manifest)] ?? listDeployments(manifest).find(({ gap }) => gap)?.gap;
         if (message === undefined) return [];
         const { object, file = "", locate } = manifest;
-        const name = `${getPath(object, "kind")} ${getNamespace(manifest, defaultNamespace)}/${getPath(object, "metadata", "name")}`;
+        const { kind, metadata } = object as AdmissionObject;
+        const name = `${kind} ${getNamespace(manifest, defaultNamespace)}/${metadata?.name ?? metadata?.generateName}`;
         return [{ name, message, place: { file, line: 1, column: 1, ...locate?.("") }, level: "warning" }];
       }),
   };

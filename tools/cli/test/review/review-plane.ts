@@ -1,12 +1,6 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  type AdmissionRequest,
-  createServer,
-  type KubernetesObject,
-  type Server,
-  type UserInfo,
-} from "@gatewright/core";
+import { createServer, type KubernetesObject, type Server, type UserInfo } from "@gatewright/core";
 import { toAdmissionResponse } from "@gatewright/core/review";
 import { connectCluster } from "@gatewright/kubernetes";
 import type { InspectedConfigFile } from "@gatewright/server/config";
