@@ -251,6 +251,7 @@ export function setPodOnlyDefaults(spec: Record<string, unknown>): void {
  */
 function setDefaultRequests(spec: Record<string, unknown>): void {
   for (const { resources } of listContainers(spec)) addMissingRequests(resources);
+  if (!isRecord(spec["resources"])) return;
   // Don't sum huge pages, because their requests always equal their limits.
   const sums = ["cpu", "memory"].map((name) => [name, sumRequests(spec, name)] as const);
   addMissingRequests(spec["resources"], Object.fromEntries(sums.filter(([, sum]) => sum !== undefined)));

@@ -1,5 +1,6 @@
-import { type AdmissionObject, type ClusterConnection, ClusterError } from "@gatewright/core";
+import { type AdmissionObject, type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { toFrozenData } from "@gatewright/core/review";
 import { splitResourceKey, toApiVersion } from "../objects/api-names.ts";
 import { asKubernetesObject } from "../objects/source-object.ts";
 import { createObjectStore } from "./object-store.ts";
@@ -48,9 +49,9 @@ class InMemoryGivenCluster implements GivenCluster {
   readonly connection: ClusterConnection;
   readonly isNew: boolean;
   /** The objects by group and resource, in the version that was given last. */
-  readonly #store = createObjectStore();
+  readonly #store = createObjectStore((object) => object);
   /** The same objects by API version, because an object can be given in several versions with different fields. */
-  readonly #storeByVersion = createObjectStore();
+  readonly #storeByVersion = createObjectStore((object) => object);
   readonly #reads = createReads(
     this.#store,
     (object, resource) =>
@@ -124,7 +125,7 @@ class InMemoryGivenCluster implements GivenCluster {
         if (this.#isNotServed(resource)) return undefined;
         const object = this.#reads.get(toReadResource(resource), name, namespace);
         const isGiven = this.#storeByVersion.get(resource, name, namespace) !== undefined;
-        if (isGiven || this.isComplete(resource, namespace)) return object;
+        if (isGiven || this.isComplete(resource, namespace)) return object && toFrozenCopy(object);
         if (this.#removed.has(toObjectKey(resource, name, namespace))) return undefined;
         throw this.#recordMissing(resource, plugin);
       },
@@ -136,7 +137,7 @@ class InMemoryGivenCluster implements GivenCluster {
         const items = this.#isNotServed(resource)
           ? []
           : this.#reads.list(toReadResource(resource), { namespace, name, labelSelector });
-        return { items, resourceVersion: "1" };
+        return { items: items.map(toFrozenCopy), resourceVersion: "1" };
       },
       watch: (_resource, { signal }) => untilAborted(signal),
       // Report access reviews as missing, because only a real cluster can answer `context.can`.
@@ -161,6 +162,15 @@ class InMemoryGivenCluster implements GivenCluster {
     // The object may exist in the real cluster, so reporting "not found" could be wrong.
     return new ClusterError(`${resource} were not provided`, { status: 0, reason: "Unreachable" });
   }
+}
+
+const frozenCopies = new WeakMap<KubernetesObject, KubernetesObject>();
+
+/** Copies an object only when a plugin reads it, because most are never read. */
+function toFrozenCopy(object: KubernetesObject): KubernetesObject {
+  const copy = frozenCopies.get(object) ?? toFrozenData(object);
+  frozenCopies.set(object, copy);
+  return copy;
 }
 
 function toObjectKey(resource: string, name: string, namespace = ""): string {

@@ -8,7 +8,7 @@ export interface Selection {
   readonly labelSelector?: string | undefined;
 }
 
-/** Stores objects in memory, by resource. Like etcd, it doesn't validate them. Returned objects are frozen copies. */
+/** Stores objects in memory, by resource. Like etcd, it doesn't validate them. */
 export interface ObjectStore {
   get(resource: string, name: string | undefined, namespace: string | undefined): KubernetesObject | undefined;
   list(resource: string, selection?: Selection): readonly KubernetesObject[];
@@ -16,7 +16,8 @@ export interface ObjectStore {
   remove(resource: string, object: KubernetesObject): void;
 }
 
-export function createObjectStore(): ObjectStore {
+/** @param transform - what is stored of an object. @default a frozen copy */
+export function createObjectStore(transform?: (object: KubernetesObject) => KubernetesObject): ObjectStore {
   const stores = new Map<string, Store>();
   return {
     get: (resource, name = "", namespace) => stores.get(resource)?.get(name, namespace),
@@ -26,7 +27,7 @@ export function createObjectStore(): ObjectStore {
       return name === undefined ? objects : objects.filter(({ metadata }) => metadata?.name === name);
     },
     put(resource, object) {
-      const store = stores.get(resource) ?? createStore();
+      const store = stores.get(resource) ?? createStore(transform);
       stores.set(resource, store);
       store.apply({ type: "ADDED", object });
     },

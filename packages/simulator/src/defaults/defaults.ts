@@ -1,6 +1,6 @@
 import { type AdmissionObject, clone } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isRecord, NAME_LABEL, setPodOnlyDefaults } from "@gatewright/core/k8s";
-import { asArray, asObject, getPath } from "../objects/unstructured.ts";
+import { asObject, getPath } from "../objects/unstructured.ts";
 import { type ListObjects, runAdmissionPlugins } from "./admission-plugins.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "./fields.ts";
@@ -9,6 +9,9 @@ import { addEmptyFields, decode, getShapes } from "./shapes.ts";
 export const TEMPLATE_GENERATION_ANNOTATION = "deprecated.daemonset.template.generation";
 const DEFAULT_BACKOFF_LIMIT = 6;
 const MAX_INT32 = 2 ** 31 - 1;
+
+// The generated table lacks the default of `fileKeyRef`.
+const CONTAINER_DEFAULTS = { ...CONTAINER, "env[*].valueFrom.fileKeyRef.optional": false };
 
 /** Path of the Pod template in an object, for kinds where this path is not `spec.template`. */
 const TEMPLATE_PATHS: Readonly<Record<string, readonly string[]>> = {
@@ -81,28 +84,44 @@ function decodeObject(object: AdmissionObject): Fields {
 /** Returns the path of the Pod template for a type such as `batch/v1 CronJob`. */
 export const getTemplatePath = (type: string): readonly string[] => TEMPLATE_PATHS[type] ?? ["spec", "template"];
 
-/** Sets missing fields to their default values. A field stays missing if its parent is missing. */
-function setDefaults(object: unknown, defaults: Defaults): void {
+/** The defaults of a table by their first field, so that a missing field skips all of its defaults at once. */
+type DefaultsTree = Map<string, { value: unknown; readonly children: DefaultsTree }>;
+
+const trees = new WeakMap<Defaults, DefaultsTree>();
+
+function toTree(defaults: Defaults): DefaultsTree {
+  const root: DefaultsTree = new Map();
   for (const [path, value] of Object.entries(defaults)) {
-    // A volume gets its protection finalizer when it's created, and doesn't get it back while it's terminating.
-    if (path === "metadata.finalizers" && getPath(object, "metadata", "deletionTimestamp")) continue;
-    setDefault(object, path.split("."), value);
+    let tree = root;
+    const names = path.replaceAll("[*]", "").split(".");
+    for (const [index, name] of names.entries()) {
+      const node = tree.get(name) ?? { value: undefined, children: new Map() };
+      tree.set(name, node);
+      if (index === names.length - 1) node.value = value;
+      tree = node.children;
+    }
   }
+  trees.set(defaults, root);
+  return root;
 }
 
-function setDefault(parent: unknown, [field = "", ...subpath]: string[], value: unknown): void {
+/** Sets missing fields to their default values. A field stays missing if its parent is missing. */
+function setDefaults(object: unknown, defaults: Defaults): void {
+  applyTree(object, trees.get(defaults) ?? toTree(defaults));
+}
+
+function applyTree(parent: unknown, tree: DefaultsTree): void {
   if (!isRecord(parent)) return;
-  const isList = field.endsWith("[*]");
-  const name = field.replace("[*]", "");
-  if (field === "status" && isRecord(value)) {
+  for (const [name, { value, children }] of tree) {
     // A decoded object always has a status, so merge the defaults into it.
-    parent[name] = { ...clone(value), ...asObject(parent[name]) };
-  } else if (subpath.length === 0) {
-    parent[name] ??= clone(value);
-  } else if (isList) {
-    for (const item of asArray(parent[name])) setDefault(item, subpath, value);
-  } else {
-    setDefault(parent[name], subpath, value);
+    if (name === "status" && isRecord(value)) parent[name] = { ...clone(value), ...asObject(parent[name]) };
+    // A volume gets its protection finalizer when it's created, and doesn't get it back while it's terminating.
+    else if (value !== undefined && !(name === "finalizers" && parent["deletionTimestamp"]))
+      parent[name] ??= clone(value);
+    if (children.size === 0) continue;
+    const content = parent[name];
+    if (Array.isArray(content)) for (const item of content) applyTree(item, children);
+    else applyTree(content, children);
   }
 }
 
@@ -110,8 +129,7 @@ function setDefault(parent: unknown, [field = "", ...subpath]: string[], value: 
 function setPodSpecDefaults(spec: Fields): void {
   for (const container of [...getContainers(spec), ...asRecords(spec["ephemeralContainers"])]) {
     container["imagePullPolicy"] ??= getPullPolicy(container["image"]);
-    // The generated table lacks the default of `fileKeyRef`.
-    setDefaults(container, { ...CONTAINER, "env[*].valueFrom.fileKeyRef.optional": false });
+    setDefaults(container, CONTAINER_DEFAULTS);
   }
   for (const volume of asRecords(spec["volumes"])) {
     // A volume without a source is an `emptyDir`.

@@ -5,7 +5,7 @@ import { getTemplatePath } from "../defaults/defaults.ts";
 import { OBJECTS } from "../defaults/defaults-table.ts";
 import { toApiVersion } from "../objects/api-names.ts";
 import { asArray, getPath } from "../objects/unstructured.ts";
-import { checkFields } from "./check-fields.ts";
+import { checkFields, type FieldIssue } from "./check-fields.ts";
 
 /** Matches what can be a kind or an `apiVersion`, or has a variable. */
 const TYPE_NAME = /^[\w./-]+$|\$/;
@@ -20,7 +20,16 @@ export interface ManifestIssue {
 /** SOPS can replace any value by a string, and the object is decrypted before it's applied. */
 const isEncrypted = (object: AdmissionObject): boolean => "sops" in object;
 
-export function findManifestIssue(object: AdmissionObject): ManifestIssue | undefined {
+/** Returns the first reason why the API server rejects an object, and its first variable, such as `${TAG}`. */
+export function checkManifest(object: AdmissionObject): Record<"error" | "variable", ManifestIssue | undefined> {
+  const issues = isEncrypted(object) ? [] : checkFields(object);
+  const field = issues.find(({ isVariable }) => isVariable)?.field;
+  const remedy = "substitute it first, as in envsubst < FILE | gatewright review -, or with flux envsubst";
+  const variable = field === undefined ? undefined : { field, message: `${field} has a variable: ${remedy}` };
+  return { error: findError(object, issues), variable };
+}
+
+function findError(object: AdmissionObject, issues: readonly FieldIssue[]): ManifestIssue | undefined {
   const { apiVersion = "", kind = "" } = object;
   for (const [field, value] of Object.entries({ apiVersion, kind })) {
     if (!TYPE_NAME.test(value) && !isEncrypted(object))
@@ -34,7 +43,7 @@ export function findManifestIssue(object: AdmissionObject): ManifestIssue | unde
   if (builtinType !== undefined && builtinType !== type) {
     return { field: "kind", message: `${apiVersion} has no kind ${kind}: use ${builtinType.split(" ")[1]}` };
   }
-  for (const { field, typeError, isVariable } of isEncrypted(object) ? [] : checkFields(object)) {
+  for (const { field, typeError, isVariable } of issues) {
     // kustomize, and so Flux, turns the values of an object's own annotations into strings.
     const isConverted = /^metadata\.annotations[.[]/.test(field);
     if (typeError !== undefined && !isVariable && !isConverted) return { field, message: typeError };
@@ -50,14 +59,6 @@ function findMissingContainers(object: AdmissionObject, path: readonly string[])
   if (containers.length === 0) return { field, message: `${field} is required` };
   const index = containers.indexOf(null);
   return index === -1 ? undefined : { field: `${field}[${index}]`, message: `${field}[${index}] must be a map` };
-}
-
-/** Returns the first field that has a variable, such as `${TAG}`, with the remedy. */
-export function findVariable(object: AdmissionObject): ManifestIssue | undefined {
-  const field = isEncrypted(object) ? undefined : checkFields(object).find(({ isVariable }) => isVariable)?.field;
-  if (field === undefined) return undefined;
-  const remedy = "substitute it first, as in envsubst < FILE | gatewright review -, or with flux envsubst";
-  return { field, message: `${field} has a variable: ${remedy}` };
 }
 
 /**
