@@ -98,10 +98,17 @@ function* listNewElements(
     const existing = listAt(allowed, []);
     // Compare containers without their names: `listChanges` ignores names, so a moved container has another one's name.
     const toContent = (item: unknown) => (isContainerList(path) ? { ...(item as Fields), name: "" } : item);
-    const added = [...denied.entries()].filter(
-      ([, element]) => !existing.some((other) => isEqualData(toContent(other), toContent(element))),
-    );
-    for (const [index, element] of added.slice(0, MAX_SUSPECTS)) {
+    // A list can have thousands of elements, so compare one by one only what has no identical text.
+    const texts = new Set(existing.map((item) => JSON.stringify(toContent(item))));
+    const added: [number, unknown][] = [];
+    for (const [index, element] of denied.entries()) {
+      if (added.length === MAX_SUSPECTS) break;
+      const content = toContent(element);
+      if (texts.has(JSON.stringify(content)) || existing.some((other) => isEqualData(toContent(other), content)))
+        continue;
+      added.push([index, element]);
+    }
+    for (const [index, element] of added) {
       const model = existing[index] ?? existing[0] ?? HARMLESS_ELEMENTS[String(path.at(-1))];
       if (model !== undefined) yield { path, index, model };
       yield* listNewElements(isUnorderedList, model, element, [...path, index]);
