@@ -48,7 +48,7 @@ describe("parseYaml(text)", () => {
   });
 
   it("names the line of an error, and rejects a second document", () => {
-    expect(() => parseYaml("a: 1\nb: c: d")).to.throw("line 2, column 4: invalid YAML");
+    expect(() => parseYaml("a: 1\nb: c: d")).to.throw("line 2, column 5: invalid YAML");
     expect(() => parseYaml("a: 1\n---\nb: 2")).to.throw("expected one object, but found 2");
   });
 

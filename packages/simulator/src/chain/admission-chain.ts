@@ -22,13 +22,13 @@ import { type Match, matchRequest } from "../match/match-request.ts";
 import { toApiVersion } from "../objects/api-names.ts";
 import { asAdmissionObject } from "../objects/source-object.ts";
 import { findDecodingError, findMutationError } from "../validation/find-mutation-error.ts";
-import { type Admission, getVerdict, type SkippedWebhook, type Unchecked, type WebhookCall } from "./admission.ts";
+import { type Admission, getVerdict, type Skip, type Unchecked, type WebhookCall } from "./admission.ts";
 import { type Convert, createConvert, type VersionOptions } from "./convert.ts";
 import { prepareRequest } from "./prepare-object.ts";
 import { keepSubresourceFields, listDiscarded } from "./subresources.ts";
 
 /** What is known about the cluster that gets a request. @internal */
-export interface AdmitOptions extends VersionOptions {
+export interface ChainOptions extends VersionOptions {
   /** The data that can be different in a cluster. @default none */
   readonly unknown?: readonly UnknownData[];
   /** A field whose value in the cluster is unknown. No webhook that selects the object can then be checked. */
@@ -40,7 +40,7 @@ export interface AdmitOptions extends VersionOptions {
 }
 
 /** Sends a request that has its default values to the webhooks that match it. @internal */
-export type AdmissionChain = (request: AdmissionRequest, options: AdmitOptions) => Promise<Admission>;
+export type AdmissionChain = (request: AdmissionRequest, options: ChainOptions) => Promise<Admission>;
 
 interface Webhook extends Interceptor {
   readonly reviewer: Reviewer;
@@ -78,16 +78,16 @@ class ConversionError extends Error {}
 /** Holds the state of one request on its way through the webhooks. */
 class Dispatcher {
   readonly #request: AdmissionRequest;
-  readonly #options: AdmitOptions;
+  readonly #options: ChainOptions;
   readonly #convert: Convert;
   readonly #calls: WebhookCall[] = [];
   readonly #unchecked: Unchecked[] = [];
-  readonly #skipped: SkippedWebhook[] = [];
+  readonly #skipped: Skip[] = [];
   readonly #patch: PatchOperation[] = [];
   readonly #visited = new Set<Webhook>();
   #rejection: AdmissionStatus | undefined;
 
-  constructor(request: AdmissionRequest, options: AdmitOptions) {
+  constructor(request: AdmissionRequest, options: ChainOptions) {
     this.#request = request;
     this.#options = options;
     this.#convert = createConvert(request, options);

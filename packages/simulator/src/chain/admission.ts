@@ -21,7 +21,7 @@ export interface Admission {
   readonly calls: readonly WebhookCall[];
   readonly unchecked: readonly Unchecked[];
   /** The webhooks that don't receive the request. Omits those that it never reached because it was rejected. */
-  readonly skipped: readonly SkippedWebhook[];
+  readonly skipped: readonly Skip[];
   /** Set if the API server itself rejects the request, because a match condition fails or a mutation is invalid. */
   readonly rejection: AdmissionStatus | undefined;
   /** The object after the mutating webhooks. */
@@ -54,7 +54,7 @@ export interface Unchecked {
    * - `match`: the webhook would reject or change the object, but only a cluster knows whether it gets the request
    * - `conversion`: the object's fields in the webhook's version are unknown
    * - `failed-conversion`: a conversion has thrown, for which a cluster rejects the request
-   * - `input`: the request itself can be different, as `AdmitOptions.uncertainty` says
+   * - `input`: the request itself can be different, as `ChainOptions.uncertainty` says
    */
   readonly reason: "match" | "conversion" | "failed-conversion" | "input";
   /** The cause and the remedy. */
@@ -68,7 +68,7 @@ export interface Unchecked {
 }
 
 /** A webhook that does not get a request. @internal */
-export interface SkippedWebhook {
+export interface Skip {
   readonly webhook: string;
   readonly phase: WebhookEndpoint["phase"];
   readonly field: Exclude<Match, { answer: "yes" }>["field"];

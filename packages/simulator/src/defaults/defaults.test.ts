@@ -1,4 +1,3 @@
-import type { KubernetesObject } from "@gatewright/core";
 import { createPod } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import jsonPatch from "fast-json-patch";

@@ -26,6 +26,7 @@ describe("readManifests(terminal, paths, options)", () => {
     const found = await readManifests(terminal, paths, { exclude });
     return {
       objects: found.objects.map(({ file, object }) => `${file} ${(object as { kind: string }).kind}`),
+      charts: found.charts,
       notes: found.notes,
       errors: found.errors.map(({ message, place }) => `${place.file}:${place.line} ${message}`),
     };

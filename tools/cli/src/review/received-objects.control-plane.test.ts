@@ -1,7 +1,7 @@
 import { type AdmissionRequest, builtinResources, type KubernetesObject } from "@gatewright/core";
 import { createRequest, getPlural, isExempt } from "@gatewright/core/k8s";
 import { ALLOWED, type Reviewer } from "@gatewright/core/review";
-import { applyDefaults, createAdmissionChain, indexClusterObjects } from "@gatewright/simulator";
+import { applyDefaults, asKubernetesObject, createAdmissionChain, indexClusterObjects } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { createSubjects, type Subject } from "@gatewright/simulator/manifests";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
@@ -133,7 +133,9 @@ describe("the objects that webhooks get from the simulator, compared with a real
           ownerReferences,
         };
         const listKept = (object: KubernetesObject) =>
-          Object.keys(metadata).filter((field) => /new|Node/.test(JSON.stringify(object.metadata[field]) ?? ""));
+          Object.keys(metadata).filter((field) =>
+            /new|Node/.test(JSON.stringify(Reflect.get(object.metadata, field)) ?? ""),
+          );
         for (const subResource of subresources.filter((name) =>
           /status|approval|finalize|resize|ephemeral/.test(name),
         )) {
@@ -219,7 +221,7 @@ describe("the objects that webhooks get from the simulator, compared with a real
           const real = await recorder.receive(object);
           const { namespace } = real.metadata ?? {};
           const simulated = applyDefaults({ ...object, metadata: { name: "a", ...(namespace && { namespace }) } });
-          expect(listDifferences(simulated, real)).to.equal("");
+          expect(listDifferences(asKubernetesObject(simulated), real)).to.equal("");
         }
       });
     }

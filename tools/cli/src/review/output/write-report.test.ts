@@ -75,7 +75,7 @@ describe("formatGithub(report)", () => {
       "",
     ]);
     const place = { file: "a,b:100%\n.yaml", line: 1, column: 1 };
-    const withSpecialFileName = { objects: [review("api", "denied", message({ place }))], errors: [] };
+    const withSpecialFileName = { objects: [review("api", "denied", message({ place }))], unchecked: [], errors: [] };
     expect(formatGithub(withSpecialFileName)).to.match(/^::error file=a%2Cb%3A100%25%0A\.yaml,line=1,col=1,title=/);
   });
 });
@@ -93,13 +93,13 @@ describe("formatText(report, paint)", () => {
     const formatted = formatText(
       {
         objects,
-        unchecked: [{ name: text, message: text, place: errors[0].place, level: "warning" }],
+        unchecked: [{ name: text, message: text, place, level: "warning" }],
         notes: [text],
         errors,
       },
       (_, plain) => plain,
     );
-    expect(formatted.split(/[\r\n\u2028]/)).to.have.length(10);
+    expect(formatted.split(/[\r\n\u2028]/)).to.have.length(11);
     // Source: actions/runner, src/Runner.Common/ActionCommand.cs
     expect(formatted)
       .to.not.match(/^\s*::|##\[/m)
@@ -132,7 +132,7 @@ describe("formatSarif(report)", () => {
 
   it("returns a result for a denial, with a URL-encoded file name", () => {
     const place = { file: "k8s/a b#1.yaml", line: 2, column: 3 };
-    const withSpecialFileName = { objects: [review("api", "denied", message({ place }))], errors: [] };
+    const withSpecialFileName = { objects: [review("api", "denied", message({ place }))], unchecked: [], errors: [] };
     expect(JSON.parse(formatSarif(withSpecialFileName)).runs[0].results).to.deep.equal([
       {
         ruleId: "run-as-nonroot",
