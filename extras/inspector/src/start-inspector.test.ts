@@ -14,6 +14,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
       port: 0,
       token: "secret",
       getState: () => ({ plugins: [] }),
+      explain: async () => [],
       async replay(path) {
         if (path !== deniedPod().path) throw new Error("the replica has ended");
         return deniedPod();

@@ -38,12 +38,13 @@ describe("withInspector(options, port)", () => {
     const { webhooks, inspectorPort } = await start(0);
     const explain = async (namespace: string) => {
       const body = JSON.stringify({ ...request, namespace });
-      return (await fetch(`http://127.0.0.1:${inspectorPort}/api/explain`, { method: "POST", body })).json();
+      const response = await fetch(`http://127.0.0.1:${inspectorPort}/api/explain`, { method: "POST", body });
+      return (await response.json()) as { reason?: string }[];
     };
     const [called, [skipped]] = [await explain("shop"), await explain("kube-system")];
     await webhooks.close();
     expect(called).to.deep.equal([{ phase: "validate", webhook: "pods.example.com", answer: "called" }]);
-    expect(skipped.reason).to.include("the namespaceSelector excludes the namespace kube-system");
+    expect(skipped!.reason).to.include("the namespaceSelector excludes the namespace kube-system");
   });
 
   it("serves the server's reviews, and replays them without another entry in the list", async () => {

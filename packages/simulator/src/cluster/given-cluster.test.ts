@@ -1,4 +1,4 @@
-import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
+import type { ClusterConnection } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createFakeCluster } from "./fake-cluster.ts";
@@ -8,7 +8,7 @@ const V1 = "autoscaling/v1/horizontalpodautoscalers";
 const V2 = "autoscaling/v2/horizontalpodautoscalers";
 const inDefault = { namespace: "default", plugin: "a" };
 
-const toAutoscaler = (version: string, name: string, spec = {}): KubernetesObject => ({
+const toAutoscaler = (version: string, name: string, spec = {}) => ({
   apiVersion: `autoscaling/${version}`,
   kind: "HorizontalPodAutoscaler",
   metadata: { name, namespace: "default", labels: { app: name } },

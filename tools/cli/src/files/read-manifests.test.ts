@@ -166,6 +166,7 @@ describe("readManifests(terminal, paths, options)", () => {
       await write({ ...base, "k8s/b.yaml": "kind: B", "k8s/base/patch.yaml": "kind: A" });
       expect(await read(["k8s"])).to.deep.equal({
         objects: ["k8s/b.yaml B"],
+        charts: [],
         notes: ["k8s/base/patch.yaml is not used by any kustomization"],
         errors: ["k8s/base/kustomization.yaml:1 needs kustomize or kubectl, and neither is installed"],
       });

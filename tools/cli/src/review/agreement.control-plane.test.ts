@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import { inspectConfigFile } from "@gatewright/server/config";
-import { applyDefaults } from "@gatewright/simulator";
+import { applyDefaults, asAdmissionObject } from "@gatewright/simulator";
 import type { ObjectReview } from "@gatewright/simulator/manifests";
 import { expect } from "chai";
 import jsonPatch from "fast-json-patch";
@@ -150,7 +150,7 @@ describe("gatewright review, compared with a real API server", () => {
         );
         const namespaced = { ...object, metadata: { ...object.metadata, namespace: "default" } };
         const expected = JSON.parse(received.replaceAll(/kube-api-access-\w+/g, "kube-api-access-x7k2p"));
-        const found = applyDefaults(isNamespaced(object) ? namespaced : object);
+        const found = applyDefaults(asAdmissionObject(isNamespaced(object) ? namespaced : object));
         for (const difference of jsonPatch.compare(found, expected)) {
           differences.push(`${object.metadata?.name}: ${JSON.stringify(difference)}`);
         }

@@ -126,7 +126,7 @@ describe("formatSarif(report)", () => {
 
   it("doesn't let a message become a link", () => {
     const objects = [review("api", "denied", message({ message: "containers[0]: [fix](https://example.com)" }))];
-    const [result] = JSON.parse(formatSarif({ objects, errors: [] })).runs[0].results;
+    const [result] = JSON.parse(formatSarif({ objects, errors: [], unchecked: [] })).runs[0].results;
     expect(result.message.text).to.equal("Deployment team-a/api: containers[0]: [fix] (https://example.com)");
   });
 
