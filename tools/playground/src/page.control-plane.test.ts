@@ -327,6 +327,18 @@ describe("the playground page", () => {
     }
   });
 
+  it("gives a plugin the data of a Secret as the API server does", async () => {
+    const code = `import { definePlugin } from "@gatewright/core";
+      export default definePlugin({ name: "show", validate: {
+        on: { "v1/secrets": ["CREATE"] },
+        handle({ object }, { deny }) { deny(Object.values(object.data).join(" ")); },
+      } });`;
+    const manifest = "apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData: { a: größe, b: !!binary aGk= }";
+    await page.goto(playground.toLink({ runsCode: true, manifest }));
+    await replaceText(editor("Plugin"), code);
+    await waitForResult(page, "Z3LDtsOfZQ== aGk=");
+  });
+
   it("shows the log lines of a plugin, and why fetch fails", async () => {
     await page.goto(playground.toLink({ runsCode: true }));
     await replaceText(

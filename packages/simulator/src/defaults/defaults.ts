@@ -1,5 +1,6 @@
 import { type AdmissionObject, clone } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isRecord, NAME_LABEL, setPodOnlyDefaults } from "@gatewright/core/k8s";
+import { encodeBase64 } from "../objects/base64.ts";
 import { asObject, getPath } from "../objects/unstructured.ts";
 import { type ListObjects, runAdmissionPlugins } from "./admission-plugins.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
@@ -224,7 +225,7 @@ const COMPUTED_DEFAULTS: Readonly<Record<string, (object: Fields, spec: Fields) 
   "v1 Secret"(object) {
     const entries = Object.entries(asObject(object["stringData"]));
     if (entries.length === 0) return;
-    const encoded = entries.map(([key, text]) => [key, Buffer.from(String(text)).toString("base64")]);
+    const encoded = entries.map(([key, text]) => [key, encodeBase64(String(text))]);
     object["data"] = sortKeys({ ...asObject(object["data"]), ...Object.fromEntries(encoded) });
     delete object["stringData"];
   },

@@ -80,6 +80,7 @@ describe("parseManifests(file, text)", () => {
       "a: 1\n--- b: 2": /^2:1 .* --- must be on a line by itself$/,
       "kind: A\n---\nkind: A\nmetadata: *a": /^4:11 .* there is no anchor &a$/,
       "a: &a [*a]": /^1:\d+ .* contains itself$/,
+      "a: !!binary '%'": /^1:\d+ .* the value after !!binary is not base64$/,
       "a: .inf": /^1:4 .* this number cannot be represented in JSON$/,
       "a: b\nc: {{ .Values.x }}": /^2:5 .*helm template CHART$/,
       "{{ if .x }}\nkind: A\n{{ end }}": /helm template CHART$/,
