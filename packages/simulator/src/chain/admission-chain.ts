@@ -262,7 +262,8 @@ class Dispatcher {
 /** Returns why the API server might not call a webhook. */
 function describeUncertainty(match: Match): string | undefined {
   if (match.answer !== "maybe") return undefined;
-  return match.field === "namespaceSelector" ? `${match.reason}: --objects FILE` : match.reason;
+  if (match.field !== "namespaceSelector") return match.reason;
+  return `${match.reason}: ${match.hasVariable ? "substitute their variables first" : "--objects FILE"}`;
 }
 
 /** Builds the same status as `apierrors.NewForbidden`. */

@@ -5,6 +5,8 @@ import type { DocumentText } from "./split-documents.ts";
 import { type Node, type Position, toSyntaxTree } from "./syntax-tree.ts";
 
 const DOCUMENT_END = /^\.\.\.(?=[ \t]|$)/m;
+/** In concatenated files, each document can start with one. The line break is that of its `---`. */
+const BYTE_ORDER_MARK = /^(\r?\n)\ufeff/;
 /** Keeps the recursion of the parser, and of everything that walks the result, within the stack. */
 const MAX_DEPTH = 1000;
 /** The whole document is parsed again after each repair. */
@@ -23,7 +25,7 @@ export interface ParsedDocument {
 export function parseDocument(source: DocumentText, repairs = 0): ParsedDocument {
   const { file, line: firstLine } = source;
   // Like kubectl, ignore everything after a document end marker (`...`).
-  const [text = ""] = source.text.split(DOCUMENT_END, 1);
+  const [text = ""] = source.text.replace(BYTE_ORDER_MARK, "$1").split(DOCUMENT_END, 1);
   const repairedLines = repairs === 0 ? [] : text.split("\n");
   const toPlace = ({ line, column }: Position): Place => {
     const addedColumns = repairedLines[line]?.startsWith(DEEP_INDENT) ? Math.min(column, DEEP_INDENT.length) : 0;

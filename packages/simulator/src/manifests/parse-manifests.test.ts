@@ -37,6 +37,7 @@ const documents: readonly [text: string, ...objects: unknown[]][] = [
   ['{"a":1}{"b":2}\n\n{"c":{"d":"}"}}', { a: 1 }, { b: 2 }, { c: { d: "}" } }],
   ["a: 1\n--- # x\nb: 2\n---\n---\n\n---\nc: 3", { a: 1 }, { b: 2 }, { c: 3 }],
   ["a: 1\n...\nb: 2", { a: 1 }],
+  ["a: 1\n---\n\ufeffb: 2\r\n---\r\n\ufeffc: 3", { a: 1 }, { b: 2 }, { c: 3 }],
   ...["\r", "\u0085", "\u2028", "\u2029"].flatMap((end): [string, unknown][] => [
     [`a: 1 # c${end}b: 2`, { a: 1, b: 2 }],
     [`a: |-\n  x${end}b: 2`, { a: "x", b: 2 }],

@@ -11,6 +11,9 @@ export interface ObjectResource {
   readonly isGuess: boolean;
 }
 
+/** Matches kinds like `ClusterIssuer`, and Kubernetes' own classes, such as `GatewayClass`. Others' can be namespaced. */
+const LIKELY_CLUSTER_SCOPED = / Cluster[A-Z]|\.k8s\.io \w+Class$/;
+
 export type ResourceLookup = (object: AdmissionObject) => ObjectResource;
 
 /**
@@ -35,8 +38,7 @@ export function createResourceLookup(objects: ClusterObjects, ruleResources: Rea
     const isNamespaced = objects.getResource(group, plural)?.namespaced ?? (metadata?.namespace ? true : undefined);
     return {
       resource: `${apiVersion}/${plural}`,
-      // Assume that an unknown kind is namespaced, unless it has a name like `ClusterIssuer` or `GatewayClass`.
-      isNamespaced: isNamespaced ?? !/^Cluster[A-Z]|.Class$/.test(kind),
+      isNamespaced: isNamespaced ?? !LIKELY_CLUSTER_SCOPED.test(`${group} ${kind}`),
       isGuess: isNamespaced === undefined,
     };
   };

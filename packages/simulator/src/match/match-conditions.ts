@@ -36,8 +36,8 @@ const KNOWN_OBJECT_READS =
 const ALL_OBJECT_READS = /\b(?:object|oldObject)\b/g;
 /** Matches the variables that hold objects, but not fields of the same name, such as `object.spec.params`. */
 const OBJECT_VARIABLE = /(?<!\.\??)\b(?:object|oldObject|namespaceObject|params|variables)\b/;
-/** Matches a read of the new object's labels, or of a key in its annotations. */
-const METADATA_READ = /^object\b[^(]*\.metadata\.(?:labels\b|annotations[.[])/;
+/** Matches a read of an object's labels, or of a key in its annotations. */
+const METADATA_READ = /^(?:object|oldObject)\b[^(]*\.metadata\.(?:labels\b|annotations[.[])/;
 /** Matches a read of a field that an offline request has exactly if the real one has it. */
 const REQUEST_READ =
   /^(?:request\.(?:name|namespace|subResource|requestSubResource)|(?:object|oldObject)\.metadata)\.?$/;

@@ -33,6 +33,8 @@ export type Match =
       readonly request: AdmissionRequest;
       readonly field: "namespaceSelector" | "matchConditions";
       readonly reason: string;
+      /** Whether the Namespace is given, but a label that the selector reads is a variable. @default false */
+      readonly hasVariable?: boolean;
     }
   | {
       readonly answer: "no";
@@ -71,7 +73,10 @@ export function matchRequest(
   const { namespace = "" } = matched;
   const { labels, isKnown } = getNamespaceLabels(matched, objects);
   // Every namespace has the label with its name, so requirements on it are decidable even for an unknown namespace.
-  const decidable = interceptor.namespaceSelector.filter(({ key }) => isKnown || key === NAME_LABEL);
+  // A label with `$` is a variable in a manifest.
+  const decidable = interceptor.namespaceSelector.filter(
+    ({ key }) => key === NAME_LABEL || (isKnown && !String(labels?.[key]).includes("$")),
+  );
   const unmet = labels && decidable.find((requirement) => !matchesLabels([requirement], labels));
   if (unmet !== undefined) {
     const reason = `the namespaceSelector excludes the namespace ${namespace}, by "${formatSelector([unmet])}"`;
@@ -96,7 +101,7 @@ export function matchRequest(
   }
   if (decidable.length < interceptor.namespaceSelector.length) {
     const reason = `the namespaceSelector of ${interceptor.name} needs the labels of namespace ${namespace}`;
-    return { answer: "maybe", request, field: "namespaceSelector", reason };
+    return { answer: "maybe", request, field: "namespaceSelector", reason, hasVariable: isKnown };
   }
   if (conditions.answer === "yes") return { answer: "yes", request };
   return { answer: conditions.answer, request, field: "matchConditions", reason: conditions.reason };

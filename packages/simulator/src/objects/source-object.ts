@@ -9,6 +9,8 @@ export interface SourceObject {
   readonly file?: string;
   /** The namespace that a GitOps tool applies the object to, if its kind has namespaces. */
   readonly namespace?: string | undefined;
+  /** Whether a GitOps tool passes the file through kustomize before it applies the object. @default false */
+  readonly isKustomized?: boolean;
   /**
    * Returns the line and column of a JSON pointer within the object, starting at 1. For a missing field, this is the
    * position of the nearest existing parent. A field that kustomize has changed is in another file.

@@ -25,6 +25,10 @@ const SCALARS: Readonly<Record<string, readonly string[]>> = {
 
 /** Matches a variable of envsubst or Flux, such as `${TAG:=latest}`. An image can't contain any `$`. */
 const VARIABLE = /\$\{[^}]+\}/;
+/** Unlike `VARIABLE`, this doesn't match the expressions that operators evaluate, such as kro's `${schema.spec.image}`. */
+const SHELL_VARIABLE = /\$\{\w+(?:[-:=][^}]*)?\}/;
+/** Matches a whole value in Flux's syntax for a default. */
+const ONLY_VARIABLE = /^\$\{\w+:?=[^}]*\}$/;
 /** Matches a placeholder of any tool in a field that takes no text, such as `$(PORT)` or `__REPLICAS__`. */
 const PLACEHOLDER = /[$<{%@#_]/;
 
@@ -41,7 +45,7 @@ export function checkFields(object: AdmissionObject): FieldIssue[] {
   } else {
     walk.path.push("metadata");
     checkValue(object.metadata, "ObjectMeta", false, walk);
-    if (getShapes(type) === undefined) findImageVariables(object["spec"], { ...walk, path: ["spec"] });
+    if (getShapes(type) === undefined) findCustomVariables(object["spec"], { ...walk, path: ["spec"] });
   }
   return walk.issues;
 }
@@ -84,13 +88,14 @@ function checkField(content: object, name: string, { type, form }: Shape, walk: 
   }
 }
 
-/** Any other string of a custom resource can be ordinary text, such as a query or a script. */
-function findImageVariables(value: unknown, walk: Walk): void {
-  if (typeof value === "string" && walk.path.at(-1) === "image" && VARIABLE.test(value)) addVariable(walk);
+/** Finds only certain variables, because any string of a custom resource can be text, such as a query or a script. */
+function findCustomVariables(value: unknown, walk: Walk): void {
+  const pattern = walk.path.at(-1) === "image" ? SHELL_VARIABLE : ONLY_VARIABLE;
+  if (typeof value === "string" && pattern.test(value)) addVariable(walk);
   if (typeof value !== "object" || value === null) return;
   for (const [key, member] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
     walk.path.push(key);
-    findImageVariables(member, walk);
+    findCustomVariables(member, walk);
     walk.path.pop();
   }
 }

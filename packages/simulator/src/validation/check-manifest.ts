@@ -21,8 +21,13 @@ export interface ManifestIssue {
 const isEncrypted = (object: AdmissionObject): boolean => "sops" in object;
 
 /** Returns the first reason why the API server rejects an object, and its first variable, such as `${TAG}`. */
-export function checkManifest(object: AdmissionObject): Record<"error" | "variable", ManifestIssue | undefined> {
-  const issues = isEncrypted(object) ? [] : checkFields(object);
+export function checkManifest(
+  object: AdmissionObject,
+  isKustomized = false,
+): Record<"error" | "variable", ManifestIssue | undefined> {
+  // Unlike kubectl, kustomize reads `yes` and `off` as strings.
+  const mayBeText = ({ typeError }: FieldIssue) => isKustomized && typeError?.endsWith("a string, not a boolean");
+  const issues = isEncrypted(object) ? [] : checkFields(object).filter((issue) => !mayBeText(issue));
   const field = issues.find(({ isVariable }) => isVariable)?.field;
   const remedy = "substitute it first, as in envsubst < FILE | gatewright review -, or with flux envsubst";
   const variable = field === undefined ? undefined : { field, message: `${field} has a variable: ${remedy}` };

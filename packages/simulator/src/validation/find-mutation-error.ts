@@ -39,7 +39,10 @@ function findNewProblem(
 ): AdmissionStatus | undefined {
   const { object } = request;
   if (object === null || mutated === null || mutated === object) return undefined;
-  const isNew = (detail: string) => listProblems(request, object).every(([, known]) => known !== detail);
+  // A mutator that inserts an element moves the later ones.
+  const withoutIndexes = (detail: string) => detail.replaceAll(/\[\d+\]/g, "");
+  const isNew = (detail: string) =>
+    listProblems(request, object).every(([, known]) => withoutIndexes(known) !== withoutIndexes(detail));
   const [code, detail] = listProblems(request, mutated).find(([, text]) => isNew(text)) ?? [];
   if (code === undefined) return undefined;
   const message = `the API server rejects the mutated object: ${detail}`;

@@ -179,6 +179,16 @@ describe("PluginTester with an injector", () => {
     expect(bypass).to.equal(undefined);
   });
 
+  it("doesn't blame a mutator for a wrong type that it has only moved", async () => {
+    const plugin = mutator(({ object }) => void object.spec.containers.unshift({ name: "first", image: "a" }));
+    const invalid = {
+      ...pod("a"),
+      spec: { containers: [{ name: "a", image: "a", ports: [{ containerPort: "80" }] }] },
+    };
+    const { failures } = await run(plugin, { patches: [{ request: creates(invalid as never), object() {} }] });
+    expect(failures).not.to.include("the API server rejects");
+  });
+
   it("fails if the API server rejects the mutated object", async () => {
     const plugin = mutator(({ object }) => void (object.metadata.labels = { size: 1 }));
     const { failures } = await run(plugin, { patches: [{ request: creates(pod("a")), object() {} }] });

@@ -1,11 +1,13 @@
 /** What Flux, Argo CD and similar tools do with the manifests that they deploy. */
-import { dirname, join, resolve, sep } from "node:path";
-import { type AdmissionObject, builtinResources } from "@gatewright/core";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { type AdmissionObject, builtinResources, matchesGlob } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/k8s";
 import { getNamespace } from "@gatewright/simulator";
 import type { NotReviewed } from "@gatewright/simulator/manifests";
 import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import type { Manifest } from "../files/read-manifests.ts";
+
+const BOOTSTRAP_SOURCE = "flux-system";
 
 const CHART = "its chart isn't rendered: review the output of helm template";
 const GENERATED = "the objects that it generates aren't in the input: render and review them";
@@ -33,10 +35,13 @@ const CLUSTER_SCOPED = new Set(builtinResources.flatMap(({ resource, namespaced 
 interface Deployment {
   /** Undefined if the folder isn't in the input. */
   readonly folder: string | undefined;
-  readonly isRecursive: boolean;
   readonly namespace: string | undefined;
-  /** Whether `namespace` also replaces an object's own. */
-  readonly overrides: boolean;
+  /** Flux builds the folder with kustomize, and `namespace` replaces an object's own. */
+  readonly isFlux: boolean;
+  /** Whether the path can belong to another repository, so that an object's own namespace counts too. */
+  readonly mayBeForeign: boolean;
+  /** @param file - relative to the folder */
+  includes(file: string): boolean;
   /** Why some of the applied objects aren't reviewed. */
   readonly gap: string | undefined;
 }
@@ -51,6 +56,7 @@ export interface Deployed {
 export function resolveDeployments(cwd: string, manifests: readonly Manifest[]): Deployed {
   const getFolder = ({ kustomization, file = "" }: Manifest) => resolve(cwd, kustomization ?? dirname(file));
   const reviewedFolders = new Set([...new Set(manifests.map(getFolder))].flatMap(listAncestors));
+  const locateSource = createSourceLocator(manifests);
   const listDeployments = (manifest: Manifest): Deployment[] => {
     // The path starts at the root of a repository, which is most likely the working directory.
     const isInside = (folder: string) => join(folder, sep).startsWith(join(cwd, sep));
@@ -64,7 +70,9 @@ export function resolveDeployments(cwd: string, manifests: readonly Manifest[]):
     };
     const spec = asObject(getPath(manifest.object, "spec"));
     const type = getType(manifest);
-    if (type === "kustomize.toolkit.fluxcd.io Kustomization") return [toFluxDeployment(spec, findFolder)];
+    if (type === "kustomize.toolkit.fluxcd.io Kustomization") {
+      return [toFluxDeployment(spec, locateSource(getPath(spec, "sourceRef", "name")), findFolder)];
+    }
     if (type !== "argoproj.io Application") return [];
     // A source with only a `ref` provides values for another one.
     const sources = asArray(spec["sources"] ?? [spec["source"]]).map(asObject);
@@ -73,16 +81,25 @@ export function resolveDeployments(cwd: string, manifests: readonly Manifest[]):
 
   const byFolder = Map.groupBy(manifests.flatMap(listDeployments), ({ folder }) => folder);
   const deploy = (manifest: Manifest): Manifest[] => {
-    const [own = "", ...parents] = listAncestors(getFolder(manifest));
-    // A folder with a deployment of its own isn't part of its parent's.
+    const path = resolve(
+      cwd,
+      manifest.kustomization === undefined ? (manifest.file ?? "") : join(manifest.kustomization, "kustomization.yaml"),
+    );
+    // A folder that is deployed separately isn't part of its parent's deployment.
     const deployments =
-      byFolder.get(own) ??
-      parents
-        .map((parent) => byFolder.get(parent)?.filter(({ isRecursive }) => isRecursive))
-        .find((found) => found?.length) ??
-      [];
-    const copies = deployments.map((deployment) => withNamespace(manifest, deployment));
-    return copies.length === 0 ? [manifest] : [...new Map(copies.map((copy) => [copy.namespace, copy])).values()];
+      listAncestors(dirname(path))
+        .map((folder) =>
+          byFolder.get(folder)?.filter(({ includes }) => includes(relative(folder, path).replaceAll(sep, "/"))),
+        )
+        .find((found) => found?.length) ?? [];
+    const copies = deployments.map((deployment) =>
+      withNamespace({ ...manifest, isKustomized: deployment.isFlux }, deployment),
+    );
+    const ownNamespace = asString(getPath(manifest.object, "metadata", "namespace"));
+    if (copies.length === 0) return [manifest];
+    if (ownNamespace && deployments.every(({ mayBeForeign }) => mayBeForeign))
+      copies.push({ ...manifest, isKustomized: true });
+    return [...new Map(copies.map((copy) => [copy.namespace ?? ownNamespace, copy])).values()];
   };
   return {
     objects: byFolder.size === 0 ? manifests : manifests.flatMap(deploy),
@@ -100,17 +117,48 @@ export function resolveDeployments(cwd: string, manifests: readonly Manifest[]):
 
 type FindFolder = (path: string) => string | undefined;
 
-function toFluxDeployment(spec: Readonly<Record<string, unknown>>, findFolder: FindFolder): Deployment {
+type SourceLocation = "here" | "elsewhere" | "unknown";
+
+/** Returns a function that compares a source of Flux with that of `flux bootstrap`, which is this repository. */
+function createSourceLocator(manifests: readonly Manifest[]): (name: unknown) => SourceLocation {
+  const repositories = new Map(
+    manifests
+      .filter((manifest) => getType(manifest) === "source.toolkit.fluxcd.io GitRepository")
+      // Compare only the repositories' names, because their URLs differ between SSH and HTTPS.
+      .map(({ object }) => [
+        getPath(object, "metadata", "name"),
+        basename(String(getPath(object, "spec", "url")), ".git"),
+      ]),
+  );
+  return (name) => {
+    if (name === BOOTSTRAP_SOURCE) return "here";
+    if (!repositories.has(name) || !repositories.has(BOOTSTRAP_SOURCE)) return "unknown";
+    return repositories.get(name) === repositories.get(BOOTSTRAP_SOURCE) ? "here" : "elsewhere";
+  };
+}
+
+function toFluxDeployment(
+  spec: Readonly<Record<string, unknown>>,
+  source: SourceLocation,
+  findFolder: FindFolder,
+): Deployment {
   const path = asString(spec["path"]) ?? ".";
-  // Every repository has a root, so only the source of `flux bootstrap` is known to be this one.
-  const isOwn = !isRoot(path) || getPath(spec, "sourceRef", "name") === "flux-system";
-  const folder = isOwn ? findFolder(path) : undefined;
+  // Every repository has a root, so that path says nothing about an unknown source.
+  const folder = source === "here" || (source === "unknown" && !isRoot(path)) ? findFolder(path) : undefined;
   const gap = findGap(
     path,
     folder,
     FLUX_CHANGES.filter((field) => spec[field]),
   );
-  return { folder, isRecursive: true, namespace: asString(spec["targetNamespace"]), overrides: true, gap };
+  const mayBeForeign = source === "unknown" && spec["sourceRef"] !== undefined;
+  return {
+    folder,
+    namespace: asString(spec["targetNamespace"]),
+    isFlux: true,
+    mayBeForeign,
+    includes: () => true,
+    gap,
+  };
 }
 
 function toArgoDeployment(
@@ -128,7 +176,18 @@ function toArgoDeployment(
         ARGO_CHANGES.filter((field) => source[field]),
       );
   const namespace = asString(getPath(spec, "destination", "namespace"));
-  return { folder, isRecursive: getPath(source, "directory", "recurse") === true, namespace, overrides: false, gap };
+  const { recurse, include, exclude } = asObject(source["directory"]);
+  const includes = (file: string) =>
+    (recurse === true || !file.includes("/")) &&
+    (!include || matchesArgoGlob(include, file)) &&
+    !(exclude && matchesArgoGlob(exclude, file));
+  return { folder, namespace, isFlux: false, mayBeForeign: false, includes, gap };
+}
+
+/** Supports `*` and one list of alternatives, as in `{a.yaml,b/*}` or `*.{yml,yaml}`. */
+function matchesArgoGlob(pattern: unknown, file: string): boolean {
+  const [start = "", alternatives = "", end = ""] = String(pattern).split(/[{}]/);
+  return alternatives.split(",").some((middle) => matchesGlob(`${start}${middle.trim()}${end}`, file));
 }
 
 function findGap(path: string, folder: string | undefined, changes: readonly string[]): string | undefined {
@@ -138,12 +197,12 @@ function findGap(path: string, folder: string | undefined, changes: readonly str
     : `${path} is reviewed without its ${changes.join(" and ")}: review the rendered objects`;
 }
 
-function withNamespace(manifest: Manifest, { namespace, overrides }: Deployment): Manifest {
+function withNamespace(manifest: Manifest, { namespace, isFlux }: Deployment): Manifest {
   const object = asObject(manifest.object);
   const metadata = asObject(object["metadata"]);
-  if (!namespace || object["kind"] === "AdmissionReview" || (metadata["namespace"] && !overrides)) return manifest;
+  if (!namespace || object["kind"] === "AdmissionReview" || (metadata["namespace"] && !isFlux)) return manifest;
   // kustomize renames a Namespace to the target.
-  if (getType(manifest) === "v1 Namespace" && overrides) {
+  if (getType(manifest) === "v1 Namespace" && isFlux) {
     return { ...manifest, namespace, object: { ...object, metadata: { ...metadata, name: namespace } } };
   }
   return CLUSTER_SCOPED.has(getPlural(String(object["kind"]))) ? manifest : { ...manifest, namespace };

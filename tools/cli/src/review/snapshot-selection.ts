@@ -14,8 +14,6 @@ const ALL: ObjectSelection = {};
 
 export interface ResourceRead {
   readonly resource: string;
-  /** What the plugins declare in `reads`. */
-  readonly selections: readonly ObjectSelection[];
   /** What a snapshot has. */
   readonly saved: readonly ObjectSelection[];
   readonly isOptional: boolean;
@@ -27,23 +25,21 @@ export async function listReads({ file, options: { webhooks } }: InspectedConfig
   const loaded = Object.keys(webhooks).length > 0 ? await loadWebhooks(webhooks, silentLogger) : [];
   const plugins = loaded.flatMap((webhook) => webhook.plugins);
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
-  const oldObjectRules = plugins
-    .flatMap(({ mutate, validate }) => [...(mutate?.rules ?? []), ...(validate?.rules ?? [])])
-    .filter(({ operations }) => operations.some((operation) => operation !== "CREATE" && operation !== "CONNECT"));
+  const rules = plugins.flatMap(({ mutate, validate }) => [...(mutate?.rules ?? []), ...(validate?.rules ?? [])]);
   const { namespace } = getServerIdentity(file);
   return [...new Set(["v1/namespaces", ...reads.map(({ resource }) => resource)])].map((resource) => {
     const resourceReads = reads.filter((read) => read.resource === resource);
     const selections = resourceReads.flatMap((read) => getSelections(read, namespace));
     const { group = "", resource: plural = "" } = parseResourceKey(resource) ?? {};
-    // A hook for this resource can also read any of its objects, as `oldObject`.
-    const isReviewed = oldObjectRules.some(
+    // For a hook on this resource, any of its objects turns a CREATE into an UPDATE, and becomes the `oldObject`.
+    const isReviewed = rules.some(
       ({ apiGroups, resources }) => includesValue(apiGroups, group) && resources.includes(plural),
     );
     const isWhole =
       resource === "v1/namespaces" || isReviewed || selections.some((selection) => covers(selection, ALL));
     const saved = isWhole ? [ALL] : [...new Map(selections.map((item) => [JSON.stringify(item), item])).values()];
     const isOptional = resourceReads.length > 0 && resourceReads.every(({ optional }) => optional);
-    return { resource, selections, saved, isOptional };
+    return { resource, saved, isOptional };
   });
 }
 
@@ -61,13 +57,13 @@ export async function readSelections(
     const { apiVersion, kind } = asObject(object);
     return apiVersion === RECORD.apiVersion && kind === RECORD.kind ? "records" : "given";
   });
-  const saved = Map.groupBy(
+  const byResource = Map.groupBy(
     records.map(({ object }) => asObject(object)),
     ({ resource }) => resource,
   );
-  const widened = (saved.size === 0 ? [] : await listReads(config)).filter(({ resource, selections }) => {
-    const recorded = saved.get(resource)?.flatMap((record) => asArray(record["selections"]).map(asObject));
-    return recorded !== undefined && !selections.every((wanted) => recorded.some((item) => covers(item, wanted)));
+  const widened = (byResource.size === 0 ? [] : await listReads(config)).filter(({ resource, saved }) => {
+    const recorded = byResource.get(resource)?.flatMap((record) => asArray(record["selections"]).map(asObject));
+    return recorded !== undefined && !saved.every((wanted) => recorded.some((item) => covers(item, wanted)));
   });
   return { given, incomplete: new Set(widened.map(({ resource }) => resource)) };
 }

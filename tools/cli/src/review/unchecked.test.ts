@@ -12,6 +12,8 @@ const PLUGINS = {
       if (object.spec.hostPID) deny("no hostPID in " + namespace);
     },
   }`,
+  settings: `reads: { "v1/configmaps": { ownNamespace: true, names: ["settings"], keep: ({ data }) => data } },
+    validate: { on: { "v1/configmaps": ["UPDATE"] }, handle() {} }`,
   "not-default": `validate: {
     on: { "*/*/*": ["CREATE", "DELETE"] },
     handle({ object, namespace, operation, name }, { deny, warn }) {
@@ -59,6 +61,7 @@ describe("gatewright review, for input that it can't check as it is", () => {
     const manifests = Object.entries(Array.isArray(input) ? { "k8s/a.yaml": input } : input);
     const cwd = await createFolder({
       "gatewright.yaml": JSON.stringify({
+        cluster: {},
         webhooks: { "a.example.com": { plugins: [{ plugin: "./plugin.mjs" }], ...webhook } },
       }),
       "plugin.mjs": `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
@@ -150,6 +153,56 @@ describe("gatewright review, for input that it can't check as it is", () => {
       });
     });
 
+    it("keeps an object's own namespace too if the path may be that of another repository", async () => {
+      const foreign = kustomization({ path: "./k8s/apps", targetNamespace: "shop", sourceRef: { name: "other" } });
+      const pods = [root, pod({ hostPID: true }, { name: "b", namespace: "b" })];
+      const { messages } = await review({ "k8s/flux.yaml": [foreign], "k8s/apps/a.yaml": pods });
+      expect(messages).to.deep.equal(["no hostPID in shop", "no hostPID in shop", "no hostPID in b"]);
+    });
+
+    it("compares a source with that of flux bootstrap", async () => {
+      const toSource = (name: string, url: string) =>
+        custom("source.toolkit.fluxcd.io/v1 GitRepository", { url }, { name });
+      const reviewWith = (url: string) =>
+        review({
+          "k8s/flux.yaml": [
+            toSource("flux-system", "ssh://git@example.com/me/fleet"),
+            toSource("other", url),
+            kustomization({ path: "./k8s/apps", targetNamespace: "shop", sourceRef: { name: "other" } }),
+          ],
+          "k8s/apps/a.yaml": [pod({ hostPID: true }, { namespace: "b" })],
+        });
+      expect(await reviewWith("https://example.com/me/fleet.git")).to.deep.include({
+        messages: ["no hostPID in shop"],
+        unchecked: [],
+      });
+      const { messages, unchecked } = await reviewWith("https://example.com/them/app");
+      expect([messages, unchecked.length]).to.deep.equal([["no hostPID in b"], 1]);
+    });
+
+    it("follows Argo CD's include and exclude", async () => {
+      const directory = { recurse: true, include: "{a.yaml,web/*}", exclude: "*/c.{yml,yaml}" };
+      const app = application({ source: { path: "k8s/apps", directory }, destination: { namespace: "shop" } });
+      const files = ["a", "b", "web/b", "web/c"].map((name) => [`k8s/apps/${name}.yaml`, [root]]);
+      const { messages } = await review({ "k8s/argo.yaml": [app], ...Object.fromEntries(files) });
+      expect(messages.map((message) => message.split(" ").at(-1))).to.deep.equal([
+        "shop",
+        "default",
+        "shop",
+        "default",
+      ]);
+    });
+
+    it("accepts a boolean as text only where kustomize reads the file, for which yes is a string", async () => {
+      const settings = [{ ...custom("v1 ConfigMap"), data: { a: true } }];
+      const { results } = await review({
+        "k8s/apps/a.yaml": settings,
+        "k8s/b.yaml": settings,
+        "k8s/flux.yaml": [toShop],
+      });
+      expect(results.map((result) => result === "denied")).to.deep.equal([false, true, false]);
+    });
+
     it("takes the closest folder, and reviews an object once for each namespace", async () => {
       const others = ["a", "b", "b"].map((targetNamespace) => kustomization({ path: "k8s/apps/web", targetNamespace }));
       const { messages } = await review({ "k8s/flux.yaml": [toShop, ...others], "k8s/apps/web/a.yaml": [root] });
@@ -185,9 +238,10 @@ describe("gatewright review, for input that it can't check as it is", () => {
         custom("karpenter.sh/v1 NodePool", {}, {}),
         custom("karpenter.sh/v1 NodePool", { bad: true }, {}),
         custom("karpenter.sh/v1 NodePool", {}, { namespace: "default" }),
+        custom("machine.sapcloud.io/v1alpha1 MachineClass", {}, {}),
       ];
       const { results, messages } = await review(objects, { plugin: "not-default" });
-      expect(results).to.deep.equal(["allowed", "unknown", "denied", "denied"]);
+      expect(results).to.deep.equal(["allowed", "unknown", "denied", "denied", "unknown"]);
       expect(messages[0]).to.include("add its CRD");
     });
   });
@@ -212,6 +266,21 @@ describe("gatewright review, for input that it can't check as it is", () => {
       const webhook = { objectSelector: { matchLabels: { team: "a" } } };
       const { results } = await review([pod({}, { labels: { team: variable("TEAM") } }), image], { webhook });
       expect(results).to.deep.equal(["unknown", "allowed"]);
+    });
+
+    it("doesn't trust a selector that reads a variable of a Namespace", async () => {
+      const webhook = { namespaceSelector: { matchLabels: { env: "prod" } } };
+      const shop = custom("v1 Namespace", {}, { name: "shop", labels: { env: variable("ENV:=prod") } });
+      const { code, messages } = await review([shop, pod({ hostPID: true }, { namespace: "shop" })], { webhook });
+      expect(code).to.equal(1);
+      expect(messages[0]).to.include("substitute their variables first");
+    });
+
+    it("finds those of a custom resource, but not the expressions of its operator", async () => {
+      const specs = [{ image: variable("IMAGE") }, { size: variable("SIZE:=9") }, { image: variable("schema.image") }];
+      const objects = specs.map((spec) => custom("example.com/v1 Task", spec));
+      const { results } = await review(objects, { plugin: "not-default" });
+      expect(results).to.deep.equal(["unknown", "unknown", "allowed"]);
     });
 
     it("takes them for text in scripts, environment variables, annotations and data", async () => {
@@ -257,6 +326,16 @@ describe("gatewright review, for input that it can't check as it is", () => {
         [0, 1],
       ]);
     });
+  });
+
+  it("doesn't take an object for new if the snapshot predates the hook for its resource", async () => {
+    const record = { apiVersion: "gatewright.dev/v1", kind: "SnapshotSelection", resource: "v1/configmaps" };
+    const input = {
+      "k8s/a.yaml": [custom("v1 ConfigMap")],
+      "cluster.yaml": [{ ...record, selections: [{ name: "settings" }] }],
+    };
+    const { code, messages } = await review(input, { plugin: "settings", args: ["--objects", "cluster.yaml"] });
+    expect([code, messages[0]?.split(": ").at(-1)]).to.deep.equal([1, "take a new snapshot"]);
   });
 
   describe("with an object that the API server can't decode", () => {
@@ -310,6 +389,14 @@ describe("gatewright review, for input that it can't check as it is", () => {
       expect(await reviewWith(annotation, [pod(), pod({}, { annotations: { a: "b" } })])).to.deep.include({
         results: ["denied", "denied"],
       });
+    });
+
+    it("denies an update if the old object lacks the label", async () => {
+      const expression = "oldObject.metadata.labels['skip'] != 'true'";
+      const input = { "k8s/a.yaml": [custom("v1 ConfigMap", { a: 1 })], "old/k8s/a.yaml": [custom("v1 ConfigMap")] };
+      const webhook = { matchConditions: [{ name: "a", expression }] };
+      const { results } = await review(input, { plugin: "settings", webhook, args: ["--old", "old"] });
+      expect(results).to.deep.equal(["denied"]);
     });
 
     it("only warns about a workload's Pods, and skips a webhook that fails open", async () => {
