@@ -107,7 +107,7 @@ export function toCaseCode(result: PluginResult, disabledExclusions: readonly st
   ]);
   // A plugin can make the same call twice, but the test case needs it only once.
   const reads = new Map(calls.flatMap((call) => call.reads).map((read) => [toCode([read.method, read.args]), read]));
-  // Each line is a warning of its own, and the API server drops duplicates.
+  // Each line is a separate warning, and the API server drops duplicates.
   const warnings = new Set(effects.warnings.flatMap((warning) => warning.split(/\r?\n/)).filter(Boolean));
   const toFields = (values: object, isExpected = false) =>
     Object.entries(values)

@@ -157,7 +157,7 @@ describe("playground with a hostile link", () => {
     const levels = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`);
     const bomb = ["a0: &a0 x", ...levels].join("\n");
     await page.goto(playground.toLink({ manifest: bomb, policies: { "registry-mirror": { mirrors: bomb } } }));
-    await waitForResult(page, /too many aliases.*registry-mirror: mirrors: Excessive alias count/);
+    await waitForResult(page, /too many aliases.*registry-mirror: mirrors: line \d+, .*too many aliases/);
 
     const expression = `"${"a".repeat(60)}!".matches("^(a+)+$")`;
     await page.goto(

@@ -1,5 +1,6 @@
 import { ConfigurationError, GatewrightError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
+import { assertSupportedNode } from "../runtime/node-version.ts";
 import { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";
 import { createLogger } from "./create-logger.ts";
 import type { ServerOptions } from "./options.ts";
@@ -56,6 +57,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
     if (!isClosing) close();
   });
   try {
+    // Check this first, because the import can fail on an old version.
+    assertSupportedNode();
     const { startServer } = await import("./start-server.ts");
     server = await startServer({ ...options, log, watchdog: options.watchdog ?? true }, () => hasCrashed);
   } catch (error) {

@@ -5,7 +5,7 @@ import { type Admission, createAdmissionChain, type VersionOptions } from "@gate
 
 /**
  * Returns a function that reviews an object as if it were created in the first of its versions. Another version gets a
- * request of its own only if some webhook would miss it otherwise. No webhook is called twice for the same object.
+ * separate request only if some webhook would miss it otherwise. No webhook is called twice for the same object.
  */
 export function createVersionsReview(
   configurations: readonly object[],
