@@ -3,6 +3,7 @@ import { basename, dirname, resolve } from "node:path";
 import { Command } from "commander";
 import { addClusterOptions, type ClusterOptions } from "../arguments/cluster.ts";
 import { addExamples } from "../arguments/program.ts";
+import { limitYoungGeneration } from "../files/limit-young-generation.ts";
 import { writeFiles } from "../files/write-files.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -43,6 +44,7 @@ async function writeTypes(terminal: Terminal, crds: readonly string[], options: 
   // Import the implementation lazily, so that `--help` and other commands start quickly.
   const { fetchDefinitions, readDefinitions } = await import("./read-definitions.ts");
   const { GENERATED_HEADER, generateTypesFile } = await import("./types-file.ts");
+  limitYoungGeneration();
   const definitions = cluster ? await fetchDefinitions(terminal, crds, options) : await readDefinitions(terminal, crds);
   const text = generateTypesFile(definitions);
   if (out === undefined) {

@@ -1,0 +1,10 @@
+import { setFlagsFromString } from "node:v8";
+
+/**
+ * Keeps V8's young generation at its current size. Most parsed objects survive, so V8 would keep doubling it, which
+ * costs 50 MiB and saves no time. Call this after the command has loaded its modules, when it has 8 to 16 MiB.
+ */
+export function limitYoungGeneration(): void {
+  // `--max-semi-space-size` only takes effect at startup.
+  setFlagsFromString("--semi-space-growth-factor=1");
+}
