@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import type { ConfigOf, ConfigurationIssue } from "@gatewright/core";
-import { expandPrefix, getRepositoryName, hasPathPrefix, type Image, normalizeHost } from "./images.ts";
+import type { ConfigOf, ConfigurationIssue, ImageReference } from "@gatewright/core";
+import { expandPrefix, getRepositoryName, hasPathPrefix, normalizeHost } from "./images.ts";
 import { findSignerIssue, type Signer } from "./signers.ts";
 
 // Require a typical registry port on a host without a dot, so that the image `redis:8` isn't mistaken for a registry.
@@ -158,7 +158,7 @@ export function checkMirrors(config: Config, mirrors: Readonly<Record<string, st
 }
 
 /** Returns the signers of the rule with the longest path that contains the image. */
-export function findSigners(config: Config, image: Image): readonly Signer[] | undefined {
+export function findSigners(config: Config, image: ImageReference): readonly Signer[] | undefined {
   return findSignersOfName(config, getRepositoryName(image));
 }
 
@@ -169,7 +169,7 @@ function findSignersOfName({ rules }: Config, name: string): readonly Signer[] |
     .sort((a, b) => b.prefix.length - a.prefix.length)[0]?.signedBy;
 }
 
-export function allowsUnsigned({ allowUnsigned }: Config, image: Image): boolean {
+export function allowsUnsigned({ allowUnsigned }: Config, image: ImageReference): boolean {
   return allowUnsigned
     .flatMap(expandPrefix)
     .some((prefix) => prefix === "*" || hasPathPrefix(getRepositoryName(image), prefix));

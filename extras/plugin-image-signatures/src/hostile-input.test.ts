@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
 import { listen } from "../test/registry.ts";
 import { ImageChecker, type Subject } from "./image-checker.ts";
-import { parseImage } from "./images.ts";
+import { toVerifiableImage } from "./images.ts";
 import { decodeSignature, encodeSignature, getAnnotationName, KnownImages } from "./known-images.ts";
 import { readPackagedRoot } from "./trusted-root.ts";
 import { SIGNATURE_PREDICATE, verifySignature } from "./verify-signature.ts";
@@ -145,7 +145,7 @@ describe("ImageChecker", () => {
         namespace: "shop",
         pod: { metadata: {} } as never,
         signers: [signer],
-        image: parseImage(`${host}/${name}`)!,
+        image: toVerifiableImage(`${host}/${name}`)!,
         deadline: Date.now() + 20_000,
         findLogins: async () => [],
         verifications: new Map(),

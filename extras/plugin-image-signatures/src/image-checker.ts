@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
+import type { ImageReference } from "@gatewright/core";
 import type { TrustMaterial } from "@sigstore/verify";
 import { type Config, getRegistryUrl } from "./config.ts";
 import { findSignatures } from "./find-signatures.ts";
-import type { Image, Pod } from "./images.ts";
+import type { Pod } from "./images.ts";
 import {
   decodeSignature,
   encodeSignature,
@@ -33,7 +34,7 @@ export class UnsignedError extends Error {}
 export interface Subject {
   readonly namespace: string;
   readonly pod: Pod;
-  readonly image: Image;
+  readonly image: ImageReference;
   readonly signers: readonly Signer[];
   /** The time until which the review can wait for the registry, as in `Date.now()`. */
   readonly deadline: number;
@@ -177,14 +178,14 @@ export class ImageChecker {
       const timeout = new AbortController();
       const abortTimer = setTimeout(() => timeout.abort(), LOOKUP_TIMEOUT_MS);
       const signal = AbortSignal.any([this.#closeSignal, timeout.signal]);
-      const url = getRegistryUrl(this.#config, image.host);
+      const url = getRegistryUrl(this.#config, image.registry);
       const connection = { signal, dispatcher: this.#dispatcher };
-      const repository = new Repository(url, image.path, logins, connection);
+      const repository = new Repository(url, image.repository, logins, connection);
       result = this.#queue
         .run(namespace, deadline, () => query(repository))
         .catch((cause: unknown) => {
           if (cause instanceof RegistryError || cause instanceof UnsignedError) throw cause;
-          throw new RegistryError(`${image.host} sent a malformed response`, { cause });
+          throw new RegistryError(`${image.registry} sent a malformed response`, { cause });
         })
         .finally(() => {
           clearTimeout(abortTimer);
@@ -194,7 +195,7 @@ export class ImageChecker {
     }
     // Stop waiting at the deadline, but let the lookup continue for other reviews.
     return new Promise((resolve, reject) => {
-      const giveUp = () => reject(new RegistryError(`${image.host} did not respond in time`));
+      const giveUp = () => reject(new RegistryError(`${image.registry} did not respond in time`));
       const timer = setTimeout(giveUp, Math.max(0, deadline - Date.now()));
       result.finally(() => clearTimeout(timer)).then(resolve, reject);
     });

@@ -5,7 +5,7 @@ import { admit, creates, PluginTester } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { type Config, checkConfig, findSigners } from "./config.ts";
-import { parseImage } from "./images.ts";
+import { toVerifiableImage } from "./images.ts";
 import imageSignatures from "./index.ts";
 import { findLogins, keepLogins } from "./pull-secrets.ts";
 import { matchesIdentity } from "./signers.ts";
@@ -29,7 +29,7 @@ const toPod = (image: string) => ({
 describe("image-signatures without a registry", () => {
   it("finds the rule for each spelling of an image, but not for similar names", () => {
     const config = toConfig({ images: ["docker.io/library/nginx", "example.com/shop"], signedBy });
-    const hasRule = (name: string) => findSigners(config, parseImage(name)!) !== undefined;
+    const hasRule = (name: string) => findSigners(config, toVerifiableImage(name)!) !== undefined;
     const inside = [
       "nginx",
       "library/nginx:1",
@@ -37,11 +37,18 @@ describe("image-signatures without a registry", () => {
       "registry-1.docker.io/library/nginx",
       "EXAMPLE.com/shop/a",
       "example.com:443/shop",
+      "example.com:80/shop",
+      "index.docker.io:80/nginx",
       "example.com.:0443/shop/a/b:1",
       `example.com/shop:1@sha256:${"a".repeat(64)}`,
     ];
     const outside = ["nginx2", "example.com/shop-2", "example.com.test/shop", "x.test/example.com/shop"];
     expect([...inside, ...outside].filter(hasRule)).to.deep.equal(inside);
+  });
+
+  it("rejects image IDs, and references that are unsafe in a URL", () => {
+    const references = ["sha256:4bc6", "4bc60a1e", "a.io/../b", "a.io/b?c", "a.io/b:1?c", "a.io/b@sha512:00"];
+    expect(references.filter(toVerifiableImage)).to.deep.equal([]);
   });
 
   it("applies docker.io/nginx to the official image and to the organization", () => {
@@ -51,16 +58,16 @@ describe("image-signatures without a registry", () => {
       { images: ["docker.io/nginx"], signedBy },
     );
     for (const name of ["docker.io/nginx:1.29", "nginx", "registry.hub.docker.com/library/nginx", "nginx/ingress"]) {
-      expect(findSigners(config, parseImage(name)!), name).to.equal(signedBy);
+      expect(findSigners(config, toVerifiableImage(name)!), name).to.equal(signedBy);
     }
-    expect(findSigners(config, parseImage("nginx2")!)).to.equal(other);
+    expect(findSigners(config, toVerifiableImage("nginx2")!)).to.equal(other);
   });
 
   it("finds the rule of a registry without a dot", () => {
     for (const host of ["localhost", "registry:443", "registry:5000"]) {
       const config = toConfig({ images: [host], signedBy });
       expect(checkConfig(config)).to.deep.equal([]);
-      expect(findSigners(config, parseImage(`${host}/web`)!), host).to.equal(signedBy);
+      expect(findSigners(config, toVerifiableImage(`${host}/web`)!), host).to.equal(signedBy);
     }
   });
 
@@ -118,7 +125,7 @@ describe("image-signatures without a registry", () => {
   it("uses the rule with the longest path", () => {
     const team = [{ issuer: "a", identity: "b" }];
     const config = toConfig({ images: ["example.com"], signedBy }, { images: ["example.com/team"], signedBy: team });
-    expect(findSigners(config, parseImage("example.com/team/a")!)).to.equal(team);
+    expect(findSigners(config, toVerifiableImage("example.com/team/a")!)).to.equal(team);
   });
 
   it("denies images outside of rules and allowUnsigned, and the ids of images on a node", async () => {

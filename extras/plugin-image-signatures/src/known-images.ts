@@ -3,9 +3,9 @@
  * a restart. An annotation is trusted only once it's verified, because its Pod may never have been reviewed.
  */
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { listNewImages } from "@gatewright/core";
+import { type ImageReference, listNewImages } from "@gatewright/core";
 import { LRUCache } from "lru-cache";
-import { type Image, type Pod, parseImage } from "./images.ts";
+import { getRepositoryName, type Pod, toVerifiableImage } from "./images.ts";
 import { MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
 
 const MAX_ANNOTATION_LENGTH = 16 * 1024;
@@ -47,7 +47,7 @@ export class KnownImages {
     const { namespace = "", creationTimestamp } = pod.metadata;
     const time = Date.parse(creationTimestamp ?? "") || 0;
     for (const { image: reference } of listNewImages({ object: pod, oldObject: null })) {
-      const image = parseImage(reference);
+      const image = toVerifiableImage(reference);
       if (image?.digest === undefined) continue;
       const value = readAnnotation(pod, image.digest);
       if (value === undefined) continue;
@@ -60,12 +60,12 @@ export class KnownImages {
   }
 }
 
-export function getTagKey({ host, path, tag = "latest" }: Image): string {
-  return `${host}/${path}:${tag}`;
+export function getTagKey(image: ImageReference): string {
+  return `${getRepositoryName(image)}:${image.tag ?? "latest"}`;
 }
 
-export function getDigestKey({ host, path }: Image, digest: string): string {
-  return `${host}/${path}@${digest}`;
+export function getDigestKey(image: ImageReference, digest: string): string {
+  return `${getRepositoryName(image)}@${digest}`;
 }
 
 /** Returns the name of the annotation with the signature of a digest. */

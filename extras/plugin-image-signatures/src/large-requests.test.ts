@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { parseImage } from "./images.ts";
+import { toVerifiableImage } from "./images.ts";
 import { getAnnotationName, readAnnotation } from "./known-images.ts";
 import { keepSecretNames } from "./pull-secrets.ts";
 import { LookupQueue } from "./scheduling.ts";
@@ -10,7 +10,7 @@ describe("image-signatures: large and forged requests", () => {
     const digest = `sha256:${"0".repeat(64)}`;
     const metadata = { annotations: { [getAnnotationName(digest)]: [["text"]] } };
     expect(readAnnotation({ metadata } as never, digest)).to.equal(undefined);
-    expect(parseImage([["nginx"]] as never)).to.equal(undefined);
+    expect(toVerifiableImage([["nginx"]] as never)).to.equal(undefined);
   });
 
   it("keeps 16 names of pull secrets, and none that no Secret can have", () => {

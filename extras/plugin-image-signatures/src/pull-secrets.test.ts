@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { parseImage } from "./images.ts";
+import { toVerifiableImage } from "./images.ts";
 import { keepLogins, selectLogins } from "./pull-secrets.ts";
 
 const registries = ["a.test", "a.test:5000", "a.test.example", "eu.a.test", "docker.io"];
@@ -12,7 +12,7 @@ function select(image: string, ...configs: object[]): string[] {
     const type = "kubernetes.io/dockerconfigjson";
     return keepLogins({ apiVersion: "v1", kind: "Secret", metadata: {}, type, data }, registries) ?? [];
   });
-  return selectLogins(logins, parseImage(image)!);
+  return selectLogins(logins, toVerifiableImage(image)!);
 }
 
 describe("the logins of pull secrets", () => {

@@ -67,6 +67,7 @@ export {
 } from "./k8s/label-selector.ts";
 export { listNewImages, type PodImage } from "./k8s/list-new-images.ts";
 export type { DeepReadonly, KubernetesObject, Unvalidated } from "./k8s/object.ts";
+export { type ImageReference, parseImage } from "./k8s/parse-image.ts";
 export { isFromPodTemplate } from "./k8s/pod-template.ts";
 export { findQuantityIssues, parseQuantity } from "./k8s/quantity.ts";
 export type { PolicyRule } from "./k8s/resource.ts";

@@ -31,6 +31,13 @@ PluginTester.run(plugin, {
       message:
         "registry.example.com.evil.com/web is not allowed: use an image from registry.example.com, docker.io/library",
     },
+    ...["registry.example.com:80/web", "REGISTRY:5000/web", "localhost:443/web"].map((image) => ({
+      name: `another spelling of an allowed registry, ${image}`,
+      config: { registries: ["registry.example.com", "registry:5000", "localhost"] },
+      request: creates(pod({ image })),
+      field,
+      message: /is not allowed/,
+    })),
     {
       name: "a new image of a running Pod",
       request: updates(allowed, pod({ image: "bitnami/redis" })),

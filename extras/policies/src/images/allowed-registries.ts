@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { isInRegistry, listImagesToValidate, parseImage, REGISTRY } from "./image.ts";
+import { getFullName, isInRegistry, listImagesToValidate, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "allowed-registries",
@@ -22,10 +22,9 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { config: { registries }, deny }) {
       for (const { image, field } of listImagesToValidate(request)) {
-        const reference = parseImage(image);
-        if (registries.some((registry) => isInRegistry(reference, registry))) continue;
-        const { repository } = reference;
-        deny(`${repository} is not allowed: use an image from ${registries.join(", ")}`, { field });
+        const name = getFullName(image);
+        if (name !== undefined && registries.some((registry) => isInRegistry(name, registry))) continue;
+        deny(`${name ?? image} is not allowed: use an image from ${registries.join(", ")}`, { field });
       }
     },
   },

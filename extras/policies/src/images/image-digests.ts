@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { listImagesToValidate, parseImage } from "./image.ts";
+import { isPinned, listImagesToValidate } from "./image.ts";
 
 export default definePlugin({
   name: "image-digests",
@@ -8,7 +8,7 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { deny }) {
       for (const { image, field } of listImagesToValidate(request)) {
-        if (parseImage(image).digest !== undefined) continue;
+        if (isPinned(image)) continue;
         deny(`${image} has no digest: use ${image}@sha256:…`, { field });
       }
     },

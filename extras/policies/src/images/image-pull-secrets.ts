@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { isInRegistry, listImagesToMutate, parseImage, REGISTRY } from "./image.ts";
+import { getFullName, isInRegistry, listImagesToMutate, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "image-pull-secrets",
@@ -27,9 +27,9 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"] },
     handle(request, { config: { secrets } }) {
       const { spec } = request.object;
-      const references = listImagesToMutate(request).map(({ image }) => parseImage(image));
+      const fullNames = listImagesToMutate(request).flatMap(({ image }) => getFullName(image) ?? []);
       for (const [registry, name] of Object.entries(secrets)) {
-        const isUsed = references.some((reference) => isInRegistry(reference, registry));
+        const isUsed = fullNames.some((fullName) => isInRegistry(fullName, registry));
         if (!isUsed || spec.imagePullSecrets?.some((secret) => secret.name === name)) continue;
         spec.imagePullSecrets = [...(spec.imagePullSecrets ?? []), { name }];
       }

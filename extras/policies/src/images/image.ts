@@ -1,15 +1,13 @@
-import { type DeepReadonly, isFromPodTemplate, type Kinds, listNewImages, type PodImage } from "@gatewright/core";
+import {
+  type DeepReadonly,
+  isFromPodTemplate,
+  type Kinds,
+  listNewImages,
+  type PodImage,
+  parseImage,
+} from "@gatewright/core";
 
 type Pod = DeepReadonly<Kinds["v1/pods"]>;
-
-/** The parts of an image reference, such as `docker.io/library/nginx:1.29`. */
-export interface ImageReference {
-  /** The registry and the path, such as `docker.io/library/nginx`. */
-  readonly repository: string;
-  readonly tag: string | undefined;
-  /** The digest, such as `sha256:…`. */
-  readonly digest: string | undefined;
-}
 
 interface PodRequest {
   readonly object: Pod;
@@ -20,14 +18,6 @@ interface PodRequest {
 
 /** Istio replaces this image when a Pod is created. */
 const ISTIO_PLACEHOLDER = "auto";
-
-/** The id of an image on a node without `sha256:`, or a prefix of it. */
-const BARE_IMAGE_ID = /^[a-f\d]+$/;
-/** A first path component that names a registry, as opposed to a Docker Hub user. */
-const REGISTRY_COMPONENT = /^localhost$|[.:A-Z]/;
-/** Captures a dotted hostname without its trailing dot, and the port without leading zeros. */
-const HOSTNAME_AND_PORT = /^([\w-]+(?:\.[\w-]+)+)\.?(?::0*([1-9]\d*))?$/;
-const DOCKER_HUB_ALIAS = /^((index|registry-1|registry)\.docker\.io|registry\.hub\.docker\.com)$/;
 
 // The schema rejects these spellings, which would never match because `parseImage` normalizes them.
 const NON_CANONICAL_HOST =
@@ -54,43 +44,31 @@ export function listImagesToValidate(request: PodRequest): PodImage[] {
   return listNewImages(request).filter(({ image }) => image !== ISTIO_PLACEHOLDER || !isFromPodTemplate(request));
 }
 
-/** Parses an image reference, and adds `docker.io` and `library` where the container runtime does. */
-export function parseImage(image: string): ImageReference {
-  // Don't assign a registry to an image id or its prefix, which can refer to any image on the node.
-  if (image.startsWith("sha256:")) return { repository: image, tag: undefined, digest: image };
-  if (BARE_IMAGE_ID.test(image)) return { repository: image, tag: undefined, digest: undefined };
-  // Like splitDockerDomain in github.com/distribution/reference/normalize.go.
-  const [name = "", digest] = image.split("@");
-  const path = name.split("/");
-  const hasRegistry = path.length > 1 && REGISTRY_COMPONENT.test(path[0] ?? "");
-  const registry = hasRegistry ? normalizeHost(path.shift() ?? "") : "docker.io";
-  if (registry === "docker.io" && path.length === 1) path.unshift("library");
-  const [repository, tag] = path.join("/").split(":");
-  return { repository: `${registry}/${repository}`, tag, digest };
+/** Returns whether a reference always names the same image, because it has a digest or is an image ID. */
+export function isPinned(image: string): boolean {
+  return image.startsWith("sha256:") || parseImage(image)?.digest !== undefined;
 }
 
-/** Returns the canonical name of a registry, such as `quay.io` for `Quay.io.:443`. */
-function normalizeHost(host: string): string {
-  const [, name, port = "443"] = HOSTNAME_AND_PORT.exec(host) ?? [];
-  if (name === undefined) return host;
-  const portSuffix = port === "443" ? "" : `:${port}`;
-  return `${name.toLowerCase()}${portSuffix}`.replace(DOCKER_HUB_ALIAS, "docker.io");
+/** Returns the registry and repository of an image, such as `docker.io/library/nginx`. An image ID has neither. */
+export function getFullName(image: string): string | undefined {
+  const reference = parseImage(image);
+  return reference && `${reference.registry}/${reference.repository}`;
 }
 
 /**
- * Returns whether a repository is in a registry, or in a path of a registry, such as `docker.io/library`. The path
+ * Returns whether a full name is in a registry, or in a path of a registry, such as `docker.io/library`. The path
  * `docker.io/nginx` is an organization, and also the image `docker.io/library/nginx`.
  */
-export function isInRegistry(reference: ImageReference, registry: string): boolean {
-  return hasPathPrefix(reference, registry) || getShortName(reference) === registry;
+export function isInRegistry(fullName: string, registry: string): boolean {
+  return hasPathPrefix(fullName, registry) || getShortName(fullName) === registry;
 }
 
-/** Returns whether the full name of a repository begins with a path. */
-export function hasPathPrefix({ repository }: ImageReference, path: string): boolean {
-  return `${repository}/`.startsWith(`${path}/`);
+/** Returns whether a full name begins with a path. */
+export function hasPathPrefix(fullName: string, path: string): boolean {
+  return `${fullName}/`.startsWith(`${path}/`);
 }
 
 /** Returns `docker.io/nginx` for `docker.io/library/nginx`, and the full name for other repositories. */
-export function getShortName({ repository }: ImageReference): string {
-  return repository.replace(/^docker\.io\/library\/(?=[^/]*$)/, "docker.io/");
+export function getShortName(fullName: string): string {
+  return fullName.replace(/^docker\.io\/library\/(?=[^/]*$)/, "docker.io/");
 }

@@ -1,5 +1,5 @@
-import { definePlugin } from "@gatewright/core";
-import { listImagesToValidate, parseImage } from "./image.ts";
+import { definePlugin, parseImage } from "@gatewright/core";
+import { isPinned, listImagesToValidate } from "./image.ts";
 
 export default definePlugin({
   name: "no-latest-tag",
@@ -8,8 +8,8 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { deny }) {
       for (const { image, field } of listImagesToValidate(request)) {
-        const { tag = "latest", digest } = parseImage(image);
-        if (tag !== "latest" || digest !== undefined) continue;
+        const tag = parseImage(image)?.tag ?? "latest";
+        if (tag !== "latest" || isPinned(image)) continue;
         deny(`${image} has no version: use a tag other than latest, or a digest`, { field });
       }
     },

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { getShortName, hasPathPrefix, listImagesToMutate, parseImage, REGISTRY } from "./image.ts";
+import { getFullName, getShortName, hasPathPrefix, listImagesToMutate, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "registry-mirror",
@@ -31,18 +31,19 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { config: { mirrors } }) {
       for (const { image, setImage } of listImagesToMutate(request)) {
-        const reference = parseImage(image);
-        const { repository, tag, digest } = reference;
-        const containsImage = (registry: string) => hasPathPrefix(reference, registry);
+        const fullName = getFullName(image);
+        if (fullName === undefined) continue;
+        const containsImage = (registry: string) => hasPathPrefix(fullName, registry);
         // Stay idempotent: skip images that already point to a mirror.
         if (Object.values(mirrors).some(containsImage)) continue;
         // A key can also name a single image, including `docker.io/nginx` for `docker.io/library/nginx`.
-        const exactMatch = [repository, getShortName(reference)].find((name) => Object.hasOwn(mirrors, name));
+        const exactMatch = [fullName, getShortName(fullName)].find((name) => Object.hasOwn(mirrors, name));
         // The matching paths are prefixes of each other, so the longest one sorts last.
         const registry = exactMatch ?? Object.keys(mirrors).filter(containsImage).toSorted().at(-1);
         if (registry === undefined) continue;
-        const path = exactMatch ? "" : repository.slice(registry.length);
-        const version = (tag ? `:${tag}` : "") + (digest ? `@${digest}` : "");
+        const path = exactMatch ? "" : fullName.slice(registry.length);
+        // Keep the tag and the digest as they were written, without an implied `latest`.
+        const [version = ""] = /[:@].*/.exec(image.slice(image.lastIndexOf("/") + 1)) ?? [];
         setImage(`${mirrors[registry]}${path}${version}`);
       }
     },
