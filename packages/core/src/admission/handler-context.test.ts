@@ -27,12 +27,13 @@ const expectInvalid = (call: () => void, message: RegExp) =>
   expect(call).to.throw(GatewrightError, message).with.property("code", "GW_INVALID_ARGUMENT");
 
 describe("createContext(plugin, hook, request, timeoutAt, scope)", () => {
-  it("exposes the plugin's config and state, and a logger with the review's uid", () => {
+  it("exposes the plugin's config and state, and a logger that identifies the request", () => {
     const { context, log, plugin } = setUp();
     expect(context.config).to.equal(plugin.config);
     expect(context.state).to.equal(plugin.state);
     context.log.info({ extra: 1 }, "hello");
-    expect(log.lines).to.deep.equal([{ uid: "u1", extra: 1, message: "hello", level: "info" }]);
+    expect(log.lines).to.have.length(1);
+    expect(log.lines[0]).to.include({ uid: "u1", user: "alice", operation: "CREATE", resource: "v1/pods", extra: 1 });
   });
 
   it("expresses the deadline as a Unix timestamp", () => {

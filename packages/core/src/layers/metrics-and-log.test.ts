@@ -11,7 +11,7 @@ import { createPipeline } from "../pipeline/pipeline.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { PluginEntry } from "../webhook/options.ts";
 import type { AroundReview } from "./compose-layers.ts";
-import { createHandlerObserver } from "./metrics-and-log.ts";
+import { createHandlerObserver } from "./handler-observer.ts";
 
 const NAME = "pods.example.com";
 const UID = podRequest().uid;
@@ -52,6 +52,15 @@ const broken = (): never => {
   throw new Error("password=hunter2");
 };
 
+const addsLabel =
+  (key: string): Handler =>
+  ({ object }) =>
+    void (object.metadata.labels[key] = "1");
+const listEnforced = (text: string) =>
+  [
+    ...text.matchAll(/^gatewright_enforced_total\{webhook="pods.example.com",plugin="(\w+)",kind="(\w+)"\} (\d+)$/gm),
+  ].map((match) => match.slice(1).join(" "));
+
 describe("withMetricsAndLog(next, endpoint, metrics, log): ReviewHandler", () => {
   it("logs an allowed request at the level debug", async () => {
     const { review, lines, written } = await setUp("mutate", { a: () => {} });
@@ -61,19 +70,49 @@ describe("withMetricsAndLog(next, endpoint, metrics, log): ReviewHandler", () =>
     expect(lines[0]).to.include({ ...commonFields, phase: "mutate", level: "debug", message: "allowed" });
   });
 
-  it("logs a change at the level debug, with plugins and paths, but without values", async () => {
+  it("logs a change by default, with plugins and paths, but without values", async () => {
     const { review, lines, written } = await setUp("mutate", {
       a: ({ object }) => void (object.metadata.labels["x"] = "secret"),
       b: () => {},
       c: ({ object }) => void (object.metadata.labels["y"] = "secret"),
     });
     await review();
-    expect(written()).to.deep.equal([]);
-    expect(lines).to.have.length(1);
+    expect(written()).to.have.length(1);
     const changes = "add /metadata/labels/x; add /metadata/labels/y";
-    const line = { ...commonFields, level: "debug", plugin: "a,c", changes, message: "changed" };
+    const line = { ...commonFields, level: "info", plugin: "a,c", changes, message: "changed" };
     expect(lines[0]).to.include(line);
     expect(JSON.stringify(lines)).not.to.include("secret");
+  });
+
+  it("logs a change in a dry run at the level debug", async () => {
+    const { review, lines } = await setUp("mutate", { a: addsLabel("x") });
+    await review({ dryRun: true });
+    expect(lines.map(({ level, message }) => [level, message])).to.deep.equal([["debug", "changed"]]);
+  });
+
+  it("counts applied changes by plugin, but not those of a dry run or a denied request", async () => {
+    const { review, metrics } = await setUp("mutate", {
+      a: addsLabel("x"),
+      b: ({ name }, { deny }) => void (name === "bad" && deny("no")),
+      c: addsLabel("y"),
+    });
+    for (const fields of [{}, {}, { dryRun: true }, { name: "bad" }]) await review(fields);
+    expect(listEnforced(await metrics())).to.have.members([
+      "a change 2",
+      "a denial 0",
+      "b change 0",
+      "b denial 1",
+      "c change 2",
+      "c denial 0",
+    ]);
+  });
+
+  it("counts a plugin's denials once for each review, also in a dry run", async () => {
+    const deniesTwice: Handler = (_request, { deny }) => ["no", "never"].forEach((message) => void deny(message));
+    const { review, metrics } = await setUp("validate", { a: deniesTwice, b: broken });
+    await review();
+    await review({ dryRun: true });
+    expect(listEnforced(await metrics())).to.have.members(["a denial 2", "b denial 0"]);
   });
 
   it("logs a warning if a plugin takes half a second to allow a request", async () => {
@@ -192,6 +231,7 @@ describe("withMetricsAndLog(next, endpoint, metrics, log): ReviewHandler", () =>
     const counted = await metrics();
     expect(counted).to.match(/handler_errors_total\{.*plugin="b",code="GW_PLUGIN_ERROR"\} 1/);
     expect(counted).to.match(/unenforced_total\{.*plugin="a",kind="change",enforcement="audit"\} 1/);
+    expect(listEnforced(counted)).to.include.members(["a change 0", "a denial 0"]);
   });
 
   it("logs and counts requests that an exception allowed", async () => {

@@ -41,6 +41,11 @@ export function createMetrics() {
       "plugin",
     ]),
     handlerErrors: createCounter("handler_errors_total", "Plugin errors, by error code", ["webhook", "plugin", "code"]),
+    enforced: createCounter(
+      "enforced_total",
+      "Reviews in which a plugin denied the request, or changed the object outside of a dry run",
+      ["webhook", "plugin", "kind"],
+    ),
     unenforced: createCounter(
       "unenforced_total",
       "Results of plugins that were not enforced, because of warn, audit or an exception",

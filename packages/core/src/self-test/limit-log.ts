@@ -9,16 +9,11 @@ export const selfTestLogKeys = new AsyncLocalStorage<Set<string>>();
  * `selfTest: true`. Otherwise, a plugin whose backend is down would log the same error for every sample.
  */
 export function limitSelfTestLog(log: Logger): Logger {
-  return wrapLogger(() => log, "");
+  return wrapLogger(log, "");
 }
 
-/**
- * @param create - called on first use, because every handler gets a child logger and most never log
- * @param plugin - the `plugin` field of the logger's lines, or empty if they have none
- */
-function wrapLogger(create: () => Logger, plugin: string): Logger {
-  let created: Logger | undefined;
-  const getLog = () => (created ??= create());
+/** @param plugin - the `plugin` field of the logger's lines, or empty if they have none */
+function wrapLogger(log: Logger, plugin: string): Logger {
   const createLogMethod =
     (level: "debug" | "info" | "warn" | "error"): Logger["info"] =>
     (...line: unknown[]) => {
@@ -26,7 +21,7 @@ function wrapLogger(create: () => Logger, plugin: string): Logger {
       const key = `${level} ${plugin}`;
       if (loggedKeys?.has(key)) return;
       loggedKeys?.add(key);
-      const target = loggedKeys === undefined ? getLog() : getLog().child({ selfTest: true });
+      const target = loggedKeys === undefined ? log : log.child({ selfTest: true });
       (target[level] as (...args: unknown[]) => void)(...line);
     };
   return {
@@ -34,9 +29,7 @@ function wrapLogger(create: () => Logger, plugin: string): Logger {
     info: createLogMethod("info"),
     warn: createLogMethod("warn"),
     error: createLogMethod("error"),
-    // Copy the fields, because the caller could change them before the child is created.
-    child: ({ ...fields }) =>
-      wrapLogger(() => getLog().child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
-    isLevelEnabled: (level) => getLog().isLevelEnabled?.(level) ?? true,
+    child: (fields) => wrapLogger(log.child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
+    isLevelEnabled: (level) => log.isLevelEnabled?.(level) ?? true,
   };
 }

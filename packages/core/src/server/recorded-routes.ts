@@ -2,7 +2,7 @@ import type { ReviewHandler } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
 import { createAdmissionRoute } from "../http/admission-route.ts";
 import type { Route } from "../http/route-runner.ts";
-import { createRemovedWebhookHandlers } from "../layers/metrics-and-log.ts";
+import { createRemovedWebhookHandlers } from "../layers/removed-webhooks.ts";
 import { createThrottledErrorLog } from "../logger.ts";
 import type { RegistrationRecord } from "../rollout/record.ts";
 import { createCallHandlers } from "../rollout/review-call.ts";

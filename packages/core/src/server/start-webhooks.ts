@@ -7,7 +7,7 @@ import { listenForMetrics } from "../http/metrics-listener.ts";
 import { REACHABILITY_PATH, reachabilityRoute } from "../http/reachability.ts";
 import type { Route } from "../http/route-runner.ts";
 import { isDryRun } from "../k8s/dry-run.ts";
-import { createHandlerObserver } from "../layers/metrics-and-log.ts";
+import { createHandlerObserver } from "../layers/handler-observer.ts";
 import type { Logger } from "../logger.ts";
 import { createMetrics, type Metrics } from "../metrics/server-metrics.ts";
 import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";

@@ -87,7 +87,7 @@ export async function benchEveryday(
   ];
   const header = ["Server", ...CASES.map(({ title }) => `${title}: CPU time per review (ms)`)];
   const note = `Each round starts new processes, and sends each ${options.seconds * DURATION_FACTOR} s of 4 KB reviews. The CPU time includes that between
-reviews. Only Gatewright logs denials, and the bare server allows everything.\n`;
+reviews. Only Gatewright logs denials and mutations, and the bare server allows everything.\n`;
   const markdown = `${formatTable("Ten reviews a second, from a cold start", header, rows)}\n${note}`;
   return { markdown, getMilliseconds };
 }

@@ -13,7 +13,7 @@ import { getPeerFolder } from "./install.ts";
 import { startPeprStore } from "./pepr-store.ts";
 
 const NOTE = `The other webhooks are in \`test/bench/peers\`. All servers use HTTP/1.1 over TLS and default garbage collector
-settings, and none logs each request: Pepr runs with \`LOG_LEVEL=warn\` instead of its default, \`info\`.
+settings. Gatewright logs each mutation, and the others log nothing: Pepr runs with \`LOG_LEVEL=warn\` instead of \`info\`.
 controller-runtime uses a typed defaulter and validator, without a manager.
 `;
 

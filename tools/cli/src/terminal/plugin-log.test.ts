@@ -7,6 +7,13 @@ describe("createPluginLogger(terminal): Logger", () => {
   // Like the errors of axios, which have the whole request.
   const error = Object.assign(new Error("status code 403"), { config: { data: "SECRET" } });
 
+  it("prints the same line of two requests once, without the fields of a request", () => {
+    const terminal = createTestTerminal();
+    const log = createPluginLogger(terminal).child({ plugin: "a" });
+    for (const name of ["web", "db"]) log.child({ uid: name, name }).warn({ host: "scanner" }, "down");
+    expect(terminal.err()).to.equal("a warn: down  host=scanner\n");
+  });
+
   const calls = {
     "a field": [{ error }, "failed"],
     "an array": [{ errors: [error] }, "failed"],

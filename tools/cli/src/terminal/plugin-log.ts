@@ -35,7 +35,7 @@ function createLogger(
     (level: "warn" | "error"): Logger["error"] =>
     (...args: unknown[]) => {
       const { fields, message } = parseArguments(args);
-      const { plugin, webhook: _webhook, uid: _uid, ...details } = { ...fields, ...bindings };
+      const { plugin, webhook: _webhook, ...details } = { ...fields, ...bindings };
       // Skip lines without a plugin, which are about the connection to the cluster.
       if (typeof plugin !== "string") return;
       const prefix = `${plugin} ${level}`;
@@ -47,7 +47,8 @@ function createLogger(
     info() {},
     warn: createLogMethod("warn"),
     error: createLogMethod("error"),
-    child: (fields) => createLogger({ ...bindings, ...fields }, print),
+    // Leave out the fields that identify a request, because they would make each line unique.
+    child: (fields) => createLogger("uid" in fields ? bindings : { ...bindings, ...fields }, print),
     isLevelEnabled: (level) => level === "warn" || level === "error",
   };
 }

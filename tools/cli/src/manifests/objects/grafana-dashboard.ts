@@ -38,6 +38,7 @@ function createDashboardModel(installation: Installation) {
       [queries.replicasWanted, "wanted"],
     ]),
     createPanel("Reviews by result", "reqps", [[queries.reviews, "{{result}}"]]),
+    createPanel("Denials and mutations by plugin", "reqps", [[queries.enforced, "{{plugin}}: {{kind}}"]]),
     createPanel("Errors by webhook", "reqps", [[queries.errors, "{{webhook}}"]]),
     createPanel("Review latency, p99", "s", [[queries.p99, "{{webhook}}"]]),
     createPanel("Days until certificates expire", "d", [[queries.certificateDays, "{{certificate}}"]]),

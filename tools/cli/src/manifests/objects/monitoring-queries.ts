@@ -30,6 +30,7 @@ export function createMonitoringQueries({
     replicasUpdated: `kube_deployment_status_replicas_updated{${deployment}}`,
     replicasWanted: `kube_deployment_spec_replicas{${deployment}}`,
     reviews: `sum by (result) (rate(gatewright_review_duration_seconds_count{${job}}[5m]))`,
+    enforced: `sum by (plugin, kind) (rate(gatewright_enforced_total{${job}}[5m]))`,
     errors: `sum by (webhook) (rate(gatewright_review_duration_seconds_count{${job},result="error"}[5m]))`,
     p99: `histogram_quantile(0.99, sum by (webhook, le) (rate(gatewright_review_duration_seconds_bucket{${job}}[5m])))`,
     certificateDays: toDaysLeft(`min by (certificate) (gatewright_certificate_expiry_timestamp_seconds{${job}})`),
