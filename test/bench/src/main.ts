@@ -53,7 +53,7 @@ const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [-
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
   --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, recovery, example and tools
   --peers           adds the peers section, which requires Go. Together with the everyday section, it draws
-                    docs/benchmark.svg (or an SVG next to --out). Adds conftest and json-schema-to-typescript to the
+                    test/bench/benchmark.svg (or an SVG next to --out). Adds conftest and json-schema-to-typescript to the
                     tools section, which requires micromamba. With --only tools, it does nothing else
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
   --job REGEXP      runs only these jobs of the tools section, such as review-1000 or "help|types.*"
@@ -193,7 +193,7 @@ function getOutputFile(): string {
 function getChartFile(): string {
   const outputFile = getOutputFile();
   const { dir, name } = parse(outputFile);
-  return outputFile === RESULTS_FILE ? join(REPOSITORY, "docs/benchmark.svg") : join(dir, `${name}.svg`);
+  return outputFile === RESULTS_FILE ? join(REPOSITORY, "test/bench/benchmark.svg") : join(dir, `${name}.svg`);
 }
 
 function log(line: string): void {
