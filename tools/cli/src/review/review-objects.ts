@@ -16,9 +16,9 @@ import {
   toPointer,
 } from "@gatewright/simulator/manifests";
 import { getServerIdentity } from "../arguments/cluster.ts";
+import { filterPlugins } from "../filter-plugins.ts";
 import { createRegisteredConfigurations } from "../manifests/webhook-configurations.ts";
 import { toPluginEntry } from "../plugin-entry.ts";
-import { filterPlugins } from "../scan/select-webhooks.ts";
 import type { ShowProgress } from "../terminal/progress.ts";
 import { startOfflinePlugins } from "./offline-plugins.ts";
 import { toPodMessages } from "./pod-messages.ts";
