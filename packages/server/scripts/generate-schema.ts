@@ -5,11 +5,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { configFileSchema } from "../src/config/schema.ts";
-import { addDescriptions } from "./config-descriptions.ts";
 import { describePlugins } from "./plugin-configs.ts";
 
 const { values } = parseArgs({ options: { check: { type: "boolean" } } });
-const schema = addDescriptions(configFileSchema);
+const schema = structuredClone(configFileSchema);
 const pluginEntrySchema = schema.properties.webhooks.additionalProperties.properties.plugins.items;
 Object.assign(pluginEntrySchema, await describePlugins());
 const text = `${JSON.stringify(schema, undefined, 2)}\n`;

@@ -2,7 +2,8 @@ import { createIssue, type LocatedIssue, toJsonPointer } from "../errors.ts";
 import { isCustomGroup } from "../k8s/builtin-resources.ts";
 import { callbackSchema, closedObjectSchema, validateSchema } from "../plugin/validate-schema.ts";
 import { getDefaultPath } from "../webhook/endpoint.ts";
-import { pathSchema, type WebhookOptions } from "../webhook/options.ts";
+import type { WebhookOptions } from "../webhook/options.ts";
+import { pathSchema } from "../webhook/schema.ts";
 import type { Conversion } from "./define-conversion.ts";
 import { toConversionEndpoint } from "./endpoint.ts";
 

@@ -9,16 +9,11 @@ export { nameSchema, validateSchema } from "../plugin/validate-schema.ts";
 export type { RegistrationRecord } from "../rollout/record.ts";
 export type { StartedPlugins } from "../server/options.ts";
 export type { Registration, RegistrationContext } from "../server/registration.ts";
-export { serverSchemas } from "../server/validate-options.ts";
+export { serverSchemas } from "../server/schema.ts";
 export { suggestKey } from "../suggest.ts";
 export type { Phase } from "../webhook/endpoint.ts";
 export { loadWebhooks } from "../webhook/load-webhooks.ts";
 export type { LoadedException, LoadedHook, LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
-export {
-  type DefaultExclusion,
-  pluginSettings,
-  webhookSchema,
-  webhooksSchema,
-  withPlugins,
-} from "../webhook/options.ts";
+export { type DefaultExclusion, withPlugins } from "../webhook/options.ts";
+export { pluginSettings, webhookSchema, webhooksSchema } from "../webhook/schema.ts";
 export { validatesPods } from "../webhook/template-mutators.ts";

@@ -16,13 +16,8 @@ import { loadExceptions } from "./exceptions.ts";
 import { joinHooks } from "./join-hooks.ts";
 import type { LoadedHook, LoadedPlugin } from "./loaded-plugin.ts";
 import { hasObjectLabel } from "./object-label.ts";
-import {
-  type Enforcement,
-  type PluginEntry,
-  type PluginException,
-  type PodTemplates,
-  pluginSettings,
-} from "./options.ts";
+import type { Enforcement, PluginEntry, PluginException, PodTemplates } from "./options.ts";
+import { pluginSettings } from "./schema.ts";
 import { validatesPods } from "./template-mutators.ts";
 
 const entrySchema = { ...closedObjectSchema, properties: { plugin: {}, ...pluginSettings } };

@@ -18,9 +18,9 @@ import {
   validateMatchConditions,
   validateSelectors,
   type WebhookOptions,
-  webhooksSchema,
 } from "./options.ts";
 import { findDuplicatePaths, findPathIssues } from "./paths.ts";
+import { webhooksSchema } from "./schema.ts";
 import { splitWebhookByPlugins } from "./separate-versions.ts";
 
 /** What is collected across all webhooks while they load. */
