@@ -48,7 +48,7 @@ describe("createValidityCheck(task), on a real API server", () => {
 
   it("returns and logs the API server's message for invalid webhooks", async () => {
     const { registration, lines } = await cluster.start([TYPO]);
-    const reasons = await registration.checkValidity?.();
+    const reasons = await registration.checkValidity();
     await registration.close();
     expect(reasons?.join()).to.include("undeclared reference to 'startswith'");
     expect(lines.join("\n")).to.match(/^error: not ready, because .* undeclared reference/m);
@@ -61,10 +61,9 @@ describe("createValidityCheck(task), on a real API server", () => {
     expect(await read()).to.deep.equal({ mutate: undefined, validate: undefined });
   });
 
-  it("never stops an upgrade, whose ready old replicas may have lost their access, or a server with conversions", async () => {
+  it("never stops an upgrade, whose old replicas may have lost their access, or a server with conversions", async () => {
     expect(await createCheck([TYPO], {}, { conversions: [{}] })()).to.deep.equal([]);
-    const status = { replicas: 3, updatedReplicas: 1, readyReplicas: 2 };
-    const check = createCheck([TYPO], reading("apps/v1/deployments", { status }));
+    const check = createCheck([TYPO]);
     expect(await check()).to.have.length(1);
     await register(VALID);
     expect(await check()).to.deep.equal([]);

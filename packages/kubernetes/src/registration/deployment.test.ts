@@ -1,12 +1,11 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout } from "node:timers/promises";
-import type { KubernetesObject } from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { AS_TEST, createInstalledCluster, NAMESPACE, scale, setRolloutStatus } from "../../test/installation.ts";
-import { createRolloutCheck, isRollingOut, waitForOtherReplica } from "./deployment.ts";
+import { createRolloutCheck, DEPLOYMENTS, isRollingOut, waitForOtherReplica } from "./deployment.ts";
 import { getPodName } from "./own-pod.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 
@@ -128,34 +127,35 @@ describe("isRollingOut(deployment, pod)", () => {
 });
 
 describe("waitForOtherReplica(connection, settings, pod)", () => {
-  /** Creates an installation without ready replicas, and one of its pods. */
-  async function startWaiting({ isDeleted = true, replicas = 2 }) {
+  /**
+   * Waits in a pod of an installation without ready replicas, and returns how often the Deployment was checked. A
+   * replica becomes ready before the third check, so a wait ends after the fourth.
+   */
+  async function countChecks({ isDeleted = true, replicas = 2 }): Promise<number> {
     const connection = createInstalledCluster({ readyReplicas: 0 });
     await scale(connection, replicas);
     const metadata = { name: "own", namespace: NAMESPACE, finalizers: ["example.com/test"] };
     await connection.create("v1/pods", { apiVersion: "v1", kind: "Pod", metadata }, AS_TEST);
     if (isDeleted) await connection.delete("v1/pods", "own", { namespace: NAMESPACE });
-    const waited = waitForOtherReplica(
-      connection,
-      { ...settings, namespace: NAMESPACE } as RegistrationSettings,
-      "own",
-    );
-    return { connection, waited };
+    let checks = 0;
+    const get: ClusterConnection["get"] = async (resource, ...args) => {
+      if (resource === DEPLOYMENTS && ++checks === 3) await setRolloutStatus(connection, { readyReplicas: 1 });
+      return connection.get(resource, ...args);
+    };
+    await waitForOtherReplica({ get }, { ...settings, namespace: NAMESPACE } as RegistrationSettings, "own");
+    return checks;
   }
 
-  it("waits until a replica is ready if the server's pod is being deleted", async () => {
-    const { connection, waited } = await startWaiting({});
-    expect(await Promise.race([waited, setTimeout(50, "waiting")])).to.equal("waiting");
-    await setRolloutStatus(connection, { readyReplicas: 1 });
-    await waited;
+  it("waits until a replica is ready in two checks if the server's pod is being deleted", async () => {
+    expect(await countChecks({})).to.equal(4);
   });
 
   it("does not wait if the Deployment is scaled to 0", async () => {
-    await (await startWaiting({ replicas: 0 })).waited;
+    expect(await countChecks({ replicas: 0 })).to.equal(1);
   });
 
   it("does not wait if the server's pod is not being deleted, as in a container restart", async () => {
-    await (await startWaiting({ isDeleted: false })).waited;
+    expect(await countChecks({ isDeleted: false })).to.equal(0);
   });
 });
 
