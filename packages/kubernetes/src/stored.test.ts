@@ -17,6 +17,7 @@ import { expectStandby, listApplyManagers, readStoredObjects, useStoredCluster }
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
+import { createRegistration } from "../../core/test/registration.ts";
 import { createReview } from "../../core/test/reviews.ts";
 import { fingerprints } from "../test/certificate-servers.ts";
 import { untilCurrent } from "../test/installation.ts";
@@ -113,7 +114,7 @@ describe("a registration in format 1", () => {
   async function start(connection: ClusterConnection): Promise<TestRegistration> {
     const context = Promise.withResolvers<RegistrationContext>();
     const server = await startServer(createFakeCluster(), {
-      registration: async (given) => (context.resolve(given), { async close() {} }),
+      registration: async (given) => (context.resolve(given), createRegistration()),
     });
     await server.close();
     const { endpoints, getRecord } = await context.promise;

@@ -9,6 +9,7 @@ import { creates } from "@gatewright/testing";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
+import { createRegistration } from "../../../packages/core/test/registration.ts";
 
 const CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 const schema = { openAPIV3Schema: { type: "object" } };
@@ -81,7 +82,7 @@ describe("a cached custom resource that another team breaks", () => {
       cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
       leaderElection: { namespace: "default" },
       ...(role !== "manually registered" && {
-        registration: async () => ({ isRollingOut, async close() {} }),
+        registration: async () => createRegistration({ isRollingOut }),
       }),
       webhooks: Object.fromEntries(plugins.map((plugin) => [`${plugin.name}.example.com`, { plugins: [plugin] }])),
     });

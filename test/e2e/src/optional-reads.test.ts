@@ -5,13 +5,13 @@ import { request } from "node:https";
 import { join } from "node:path";
 import { text as readText } from "node:stream/consumers";
 import { type AdmissionRequest, createServer, defineConversion, definePlugin, type Server } from "@gatewright/core";
-import type { Registration } from "@gatewright/core/config";
 import { connectCluster } from "@gatewright/kubernetes";
 import { startTcpProxy } from "@gatewright/test-helpers";
 import { creates } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";
+import { createRegistration } from "../../../packages/core/test/registration.ts";
 import { type Cluster, getSharedCluster } from "./shared-control-plane.ts";
 import { getDevelopmentTls } from "./test-fixture.ts";
 
@@ -21,10 +21,7 @@ const MONITORS = "optional.example.com/v2/monitors";
 const USAGES = "aggregated.example.com/v1/usages";
 
 /** Reports a rollout, in which a server must also pass its self-test to become ready: the strictest case. */
-const rollout: Registration = {
-  isRollingOut: async () => true,
-  close: async () => {},
-};
+const rollout = createRegistration({ isRollingOut: async () => true });
 
 describe("an optional resource that the API server cannot serve", () => {
   let cluster: Cluster;

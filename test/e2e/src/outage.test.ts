@@ -21,6 +21,7 @@ import { startTcpProxy, waitForAuthorizer } from "@gatewright/test-helpers";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
+import { createRegistration } from "../../../packages/core/test/registration.ts";
 import { gatewright } from "./plugins/gatewright-command.ts";
 import { createNamespace } from "./shared-control-plane.ts";
 import { getDevelopmentTls } from "./test-fixture.ts";
@@ -261,10 +262,7 @@ describe("an outage", () => {
       });
       return start({
         cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("reader") }),
-        registration: async () => ({
-          isRollingOut: async () => isRollingOut,
-          close: async () => {},
-        }),
+        registration: async () => createRegistration({ isRollingOut: async () => isRollingOut }),
         webhooks: { "shared.example.com": { plugins: [{ plugin: reader(), enforcement }, other()] } },
       });
     }

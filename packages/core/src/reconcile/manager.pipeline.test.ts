@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
+import { createRegistration } from "../../test/registration.ts";
 import { namespace } from "../../test/scripted-cluster.ts";
 import { getPlain, until, useServers } from "../../test/servers.ts";
 import { createPipeline, type PipelineOptions } from "../pipeline/pipeline.ts";
@@ -177,7 +178,7 @@ describe("createServer({ plugins that reconcile })", () => {
 describe("a server that connects with a kubeconfig", () => {
   const start = useServers();
   const connect = () => ({ ...createFakeCluster({ namespace: "default" }), usesKubeconfig: true });
-  const registration = async () => ({ close: async () => {} });
+  const registration = async () => createRegistration();
   const advice = /leaderElection\.namespace only if no other installation runs/;
 
   for (const leaderElection of [{}, { identity: "laptop" }]) {

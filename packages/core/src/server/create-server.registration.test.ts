@@ -7,6 +7,7 @@ import { connect } from "node:tls";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordedCluster } from "../../test/recorded-cluster.ts";
+import { createRegistration } from "../../test/registration.ts";
 import { plugin } from "../../test/reviews.ts";
 import { getPlain, useServers, WEBHOOK } from "../../test/servers.ts";
 import { catchError, createAuthority, daysFromNow } from "../../test/test-authority.ts";
@@ -28,10 +29,7 @@ function createRecordingRegistration(registration: Partial<Registration> = {}) {
     async open(given: RegistrationContext): Promise<Registration> {
       context = given;
       calls.push("opened");
-      return {
-        close: async () => void calls.push("closed"),
-        ...registration,
-      };
+      return createRegistration({ close: async () => void calls.push("closed"), ...registration });
     },
   };
 }

@@ -36,11 +36,11 @@ export function createReadinessCheck(options: ReadinessOptions): () => Promise<s
     // replaced the certificate that we started with, API servers may never have trusted it.
     if (!certificate.isUpToDate()) reasons.push("the newest certificate is not in use yet");
     // Only run these checks during a rollout, when any old replicas keep serving if one fails.
-    if (reasons.length === 0 && options.registersWebhooks && (await options.getRegistration()?.isRollingOut?.())) {
+    if (reasons.length === 0 && options.registersWebhooks && (await options.getRegistration()?.isRollingOut())) {
       reasons.push(...(await options.listUnreadyPlugins({ ignoreUnserved: false })));
       if (reasons.length === 0) reasons.push(...options.listMissingRoles().map((plugin) => `plugin ${plugin}`));
       if (reasons.length === 0) reasons.push(...(await options.runSelfTest()));
-      if (reasons.length === 0) reasons.push(...((await options.getRegistration()?.checkValidity?.()) ?? []));
+      if (reasons.length === 0) reasons.push(...((await options.getRegistration()?.checkValidity()) ?? []));
     }
     // Probes can overlap, and a slow one must not undo the result of a later one.
     wasReady ||= reasons.length === 0;
@@ -53,5 +53,5 @@ function listRegistrationIssues({ registersWebhooks, getRegistration }: Readines
   const registration = getRegistration();
   // Stay unready until we know which paths are registered, because we have to handle those of the previous version.
   if (registration === undefined) return ["the webhook configurations have not been read yet"];
-  return registration.unready?.() ?? [];
+  return registration.unready();
 }

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { createRegistration } from "../../test/registration.ts";
 import { createReview, createWorkloadRequest, plugin } from "../../test/reviews.ts";
 import { getPlain, useServers } from "../../test/servers.ts";
 import { createAuthority } from "../../test/test-authority.ts";
@@ -36,7 +37,7 @@ describe("a call at a path with the ID of a record", () => {
     let record: RegistrationRecord | undefined;
     const registration: ServerOptions["registration"] = async (context) => {
       record = context.getRecord(phase);
-      return { async close() {} };
+      return createRegistration();
     };
     await start(webhooks, { ...options, registration });
     return JSON.parse(JSON.stringify(record)) as RegistrationRecord;
@@ -44,7 +45,7 @@ describe("a call at a path with the ID of a record", () => {
 
   async function startWith(record: RegistrationRecord | "current", webhooks: Webhooks, options = {}) {
     const findRecord = async (id: string) => (`r-${id}` === OLD ? record : undefined);
-    const server = await start(webhooks, { ...options, registration: async () => ({ findRecord, async close() {} }) });
+    const server = await start(webhooks, { ...options, registration: async () => createRegistration({ findRecord }) });
     const getMetrics = async () => (await getPlain(`http://127.0.0.1:${server.server.metricsPort}/metrics`)).body;
     return { ...server, getMetrics };
   }
@@ -151,7 +152,7 @@ describe("a call at a path with the ID of a record", () => {
     let other: RegistrationRecord | undefined;
     const registration: ServerOptions["registration"] = async (context) => {
       other = context.getRecord("mutate");
-      return { async close() {} };
+      return createRegistration();
     };
     await start(webhooks, { tls: tls as never, registration }, authority.cert);
     const records = [await getRecord(webhooks, "mutate"), await getRecord(webhooks, "mutate"), other];

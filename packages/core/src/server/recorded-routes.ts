@@ -40,7 +40,7 @@ export function createRecordedRoutes(
   return (path, id) => ({
     kind: "admission",
     async handle(request) {
-      const record = await getRegistration()?.findRecord?.(id);
+      const record = await getRegistration()?.findRecord(id);
       const route = record === "current" ? routes.get(path) : record && findOtherRoute(record, path);
       if (route !== undefined) return route.handle(request);
       // Guessing could skip a plugin that has moved, so let the webhook's `failurePolicy` decide.

@@ -41,6 +41,7 @@ describe("serve(options): the probes after a plugin's uncaught error", () => {
     const url = (file: string) => JSON.stringify(new URL(file, import.meta.url).href);
     const script = `
       import { connect } from "node:net";
+      import { createRegistration } from ${url("../../test/registration.ts")};
       import { definePlugin, serve } from ${url("../index.ts")};
       const connectToBackend = () => connect(${(backend.address() as AddressInfo).port}, "127.0.0.1").resume();
       const on = { "v1/pods": ["CREATE"] };
@@ -139,7 +140,7 @@ describe("serve(options): the probes after a plugin's uncaught error", () => {
   });
 
   it("leave it to the self-test to stop a rollout, without failing the liveness probe", async () => {
-    await start(CARELESS_SETUP, "registration: async () => ({ isRollingOut: async () => true, async close() {} }),");
+    await start(CARELESS_SETUP, "registration: async () => createRegistration({ isRollingOut: async () => true }),");
     await resetConnection();
     for (let attempt = 0; attempt < 3; attempt++) {
       await until("the self-test fails", async () => (await call("/readyz")).includes("one failed the self-test"));

@@ -32,6 +32,7 @@ const LONG_GRACE_PERIOD = "shutdown: { gracePeriodSeconds: 3600 }";
 async function spawnServer({ options = "", plugin = "", before = "", after = "", maxOpenFiles = 0 }): Promise<Child> {
   const url = (file: string) => JSON.stringify(new URL(file, import.meta.url).href);
   const script = `
+    import { createRegistration } from ${url("../../test/registration.ts")};
     import { definePlugin } from ${url("../plugin/define-plugin.ts")};
     import { serve } from ${url("./serve.ts")};
     const testPlugin = definePlugin({
@@ -97,7 +98,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
     });
 
     it("isn't logged for a server with a registration", async () => {
-      const options = "registration: async () => ({ async close() {} }),";
+      const options = "registration: async () => createRegistration(),";
       expect(await findNotices(options)).to.deep.equal([]);
     });
 

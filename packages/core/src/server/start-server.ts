@@ -137,7 +137,7 @@ class ServerLifecycle {
     });
     this.#cleanups.push(() => source.close());
     addCertificateMetrics(metrics.registry, source);
-    const waitUntilTrusted = () => this.#registration?.trusted?.();
+    const waitUntilTrusted = () => this.#registration?.trusted();
     return { certificate: new ServedCertificate(source, { clientCertificates, waitUntilTrusted, onError }), caFile };
   }
 

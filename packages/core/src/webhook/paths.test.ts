@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { createRegistration } from "../../test/registration.ts";
 import { createReview, plugin } from "../../test/reviews.ts";
 import { useServers, WEBHOOK } from "../../test/servers.ts";
 import { CRD_NAME, widgets } from "../../test/widgets.ts";
@@ -25,7 +26,7 @@ describe("a webhook's paths", () => {
   });
 
   it("are served besides the default ones with automatic registration, which changes only after the rollout", async () => {
-    const registration = async () => ({ close: async () => {} });
+    const registration = async () => createRegistration();
     const conversions = [{ ...widgets, path: "/convert" }];
     const { review, call } = await start(withPaths({ validate: "/pods" }), { registration, conversions });
     expect(await review(`/validate/${WEBHOOK}`, createReview())).to.include({ allowed: false });

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { createRegistration } from "../../test/registration.ts";
 import { createReview } from "../../test/reviews.ts";
 import { useServers, WEBHOOK } from "../../test/servers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
@@ -69,7 +70,7 @@ describe("a request in an API version that the plugin doesn't select", () => {
   });
 
   it("is an error with automatic registration too, which lags behind during a rollout", async () => {
-    const registration = async () => ({ close: async () => {} });
+    const registration = async () => createRegistration();
     expect(await send(widgetV1, {}, { registration })).to.include({ result: "HTTP 500", isLogged: true });
   });
 

@@ -58,7 +58,7 @@ describe("startRegistration(options, context): conversions", () => {
     await untilCas(connection, servers.certificate().ca);
     const certificate = await issueCertificate(`${HOST}.cluster.local`);
     const { registration } = await servers.start(connection, { conversions, certificate });
-    expect(registration.unready?.().join()).to.include(`but not for ${HOST}`);
+    expect(registration.unready().join()).to.include(`but not for ${HOST}`);
   });
 
   it("registers while a first installation waits until the API server can call the server", async () => {
@@ -108,7 +108,7 @@ describe("startRegistration(options, context): conversions", () => {
     await untilRegistered(connection, "the CA in the admission webhooks", ({ validate }) =>
       atob(validate?.webhooks?.[0]?.clientConfig?.caBundle ?? "").includes(certificate.ca.trim()),
     );
-    expect(next.registration.unready?.()).to.deep.equal(["the registered webhooks do not trust this server's CA yet"]);
+    expect(next.registration.unready()).to.deep.equal(["the registered webhooks do not trust this server's CA yet"]);
   });
 
   it("updates the caBundle after gatewright unregister", async () => {

@@ -58,8 +58,8 @@ describe("the records of an automatic registration", () => {
     await next.untilLogged("waiting");
     await setRolloutStatus(connection, { replicas: 2 });
     await untilCurrent(next);
-    expect(await next.registration.findRecord?.(getId(recording("old")))).to.deep.include(recording("old")("validate"));
-    expect(await next.registration.findRecord?.(getId(recording("new")))).to.equal("current");
+    expect(await next.registration.findRecord(getId(recording("old")))).to.deep.include(recording("old")("validate"));
+    expect(await next.registration.findRecord(getId(recording("new")))).to.equal("current");
   });
 
   it("are read on demand by a replica that is shutting down, but not for each unknown ID", async () => {
@@ -67,14 +67,14 @@ describe("the records of an automatic registration", () => {
     const old = await register(connection, recording("old"));
     await register(connection, recording("new"));
     const get = mock.method(connection, "get");
-    expect(await old.findRecord?.(getId(recording("new")))).to.deep.include(recording("new")("validate"));
-    for (const plugin of ["a", "b"]) expect(await old.findRecord?.(getId(recording(plugin)))).to.equal(undefined);
+    expect(await old.findRecord(getId(recording("new")))).to.deep.include(recording("new")("validate"));
+    for (const plugin of ["a", "b"]) expect(await old.findRecord(getId(recording(plugin)))).to.equal(undefined);
     expect(get.mock.callCount()).to.equal(2);
   });
 
   it("count as current under another registration.name, whose webhooks are never updated", async () => {
     const registration = await register(createInstalledCluster(), recording("new"));
-    expect(await registration.findRecord?.(getId(recording("old"), "previous-name"))).to.equal("current");
+    expect(await registration.findRecord(getId(recording("old"), "previous-name"))).to.equal("current");
   });
 
   it("fit into the 256 KiB for annotations with 2,000 webhooks", () => {

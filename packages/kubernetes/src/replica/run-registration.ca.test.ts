@@ -62,14 +62,14 @@ describe("startRegistration(options, context): replicas with different CAs", () 
     const [a, b] = [servers.certificate(), await issueCertificate(HOST)];
     // This server cannot add its CA, because it is not a pod of the Deployment.
     const laptop = await servers.start(connection, { certificate: b, pod: "laptop", trustMs: 1 });
-    const trusted = laptop.registration.trusted?.();
+    const trusted = laptop.registration.trusted();
     expect(await Promise.race([trusted, delay(300)])).to.equal(undefined);
     const replica = await servers.start(connection, { certificate: b, trustMs: 1 });
-    expect(await replica.registration.trusted?.()).to.equal(true);
+    expect(await replica.registration.trusted()).to.equal(true);
     await untilRegistered(connection, "both CAs", hasExactlyCas(a.ca, b.ca));
     expect(await trusted).to.equal(true);
     await laptop.registration.close();
-    expect(await laptop.registration.trusted?.()).to.equal(false);
+    expect(await laptop.registration.trusted()).to.equal(false);
   });
 });
 
@@ -83,30 +83,30 @@ describe("startRegistration(options, context): a certificate without the Service
     const { cert: misnamed } = await issueMisnamed();
     const certificate = { ...servers.certificate(), cert: misnamed };
     const { registration, lines } = await servers.start(connection, { certificate });
-    expect(registration.unready?.().join()).to.include(`but not for ${HOST}: add this name`);
+    expect(registration.unready().join()).to.include(`but not for ${HOST}: add this name`);
     expect(lines.join()).to.include(`but not for ${HOST}`);
     for (const cert of [servers.certificate().cert, misnamed]) {
       certificate.cert = cert;
-      expect(registration.unready?.()).to.deep.equal([]);
+      expect(registration.unready()).to.deep.equal([]);
     }
   });
 
   it("doesn't matter while no webhook calls the Service", async () => {
     const { registration } = await servers.start(createInstalledCluster(), { certificate: await issueMisnamed() });
-    expect(registration.unready?.()).to.deep.equal([]);
+    expect(registration.unready()).to.deep.equal([]);
   });
 
   it("doesn't matter behind a URL", async () => {
     const [connection, url] = [createInstalledCluster(), `https://${HOST}`];
     await untilCurrent(await servers.start(connection, { url }));
     const { registration } = await servers.start(connection, { url, certificate: await issueMisnamed() });
-    expect(registration.unready?.()).to.deep.equal([]);
+    expect(registration.unready()).to.deep.equal([]);
   });
 
   it("isn't assumed if only the CA is unknown", async () => {
     const connection = createInstalledCluster();
     await untilCurrent(await servers.start(connection));
     const certificate = { ...servers.certificate(), ca: undefined as never };
-    expect((await servers.start(connection, { certificate })).registration.unready?.()).to.deep.equal([]);
+    expect((await servers.start(connection, { certificate })).registration.unready()).to.deep.equal([]);
   });
 });

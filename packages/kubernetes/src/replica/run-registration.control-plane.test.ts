@@ -171,7 +171,7 @@ describe("startRegistration(options, context), on a real API server, while no we
       const patch = [{ op: "replace", path: "/rules/1/verbs", value: ["get"] }];
       await kubectl("patch", "role", "gatewright", "-n", NAMESPACE, "--type=json", "-p", JSON.stringify(patch));
       await startBehindService();
-      expect(server.registration.unready?.()).to.deep.equal([]);
+      expect(server.registration.unready()).to.deep.equal([]);
       await server.untilLogged(`cannot watch the resource; retrying {"resource":"${DEPLOYMENTS}"`);
       await kubectl("delete", "service", "gatewright", "-n", NAMESPACE);
       await untilGone();

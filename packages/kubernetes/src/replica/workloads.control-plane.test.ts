@@ -114,7 +114,7 @@ describe("the server's workload, with real controllers and the generated RBAC ru
         await createWorkload("Deployment", "gatewright");
         const pod = await waitForPod();
         await kubectl(["delete", "deployment", "gatewright", "--cascade=orphan"]);
-        expect((await start(pod, options)).unready?.()).to.deep.equal([]);
+        expect((await start(pod, options)).unready()).to.deep.equal([]);
       });
     });
   }
@@ -157,8 +157,8 @@ describe("the server's workload, with real controllers and the generated RBAC ru
       await kubectl(["set", "image", `deployment/${name}`, "a=b"]);
       const newPod = await waitForPod(oldPod);
       await waitUntil(async () => (await readStatus(name)).replicas === 2);
-      expect(await (await start(newPod, options)).isRollingOut?.()).to.equal(true);
-      expect(await (await start(oldPod, options)).isRollingOut?.()).to.equal(false);
+      expect(await (await start(newPod, options)).isRollingOut()).to.equal(true);
+      expect(await (await start(oldPod, options)).isRollingOut()).to.equal(false);
     });
   }
 

@@ -1,6 +1,7 @@
 import { mkdtemp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createServer, type Server, type ServerOptions } from "@gatewright/core";
+import type { Registration } from "@gatewright/core/config";
 import { connectCluster } from "@gatewright/kubernetes";
 import { CRDS } from "@gatewright/kubernetes/registration";
 import { inspectConfigFile, inspectDefinedConfig } from "@gatewright/server/config";
@@ -10,6 +11,16 @@ import type { ControlPlane } from "./control-plane.ts";
 import { installWebhooks, registerConversion } from "./register-webhooks.ts";
 import { setUpServiceAccount } from "./service-account.ts";
 import { runBeforeStop } from "./start-control-plane.ts";
+
+/** Leaves the server nothing to wait for, because `startTestServer` installs the webhooks itself, with plain paths. */
+const manualRegistration: Registration = {
+  findRecord: async () => undefined,
+  unready: () => [],
+  isRollingOut: async () => false,
+  checkValidity: async () => [],
+  trusted: async () => true,
+  close: async () => {},
+};
 
 /** Options for `startTestServer`. */
 export interface TestServerOptions {
@@ -58,7 +69,7 @@ export async function startTestServer(
     // This tells the server that the registration below matches its plugins.
     async registration({ unready }) {
       listUnready = unready;
-      return { close: async () => {} };
+      return manualRegistration;
     },
   });
 
