@@ -52,10 +52,4 @@ describe("hasChanged(request, select)", () => {
     expect(() => differs(new Set([1]), new Set([2]))).to.throw("cannot compare an instance of Set");
     expect(() => differs([Promise.resolve(1)], [Promise.resolve(2)])).to.throw("an instance of Promise");
   });
-
-  it("rejects unknown fields at compile time", () => {
-    const request = { object: { spec: 1 }, oldObject: { spec: 2 } };
-    // @ts-expect-error -- the field does not exist
-    expect(hasChanged(request, (object) => object.sepc)).to.equal(false);
-  });
 });

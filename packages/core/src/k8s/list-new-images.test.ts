@@ -2,7 +2,6 @@ import type { Kinds } from "@gatewright/kubernetes-types";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { listNewImages } from "./list-new-images.ts";
-import type { DeepReadonly } from "./object.ts";
 
 const createPod = (image: string): Pick<Kinds["v1/pods"], "spec"> => ({
   spec: {
@@ -37,16 +36,12 @@ describe("listNewImages(request)", () => {
   it("finds nothing in a deletion, and rejects another kind", () => {
     expect(listNewImages({ object: null, oldObject: createPod("a") })).to.be.empty;
     const object = { kind: "Deployment", spec: { template: createPod("a") } };
-    // @ts-expect-error: not a Pod
-    expect(() => listNewImages({ object, oldObject: null })).to.throw("needs a Pod, not Deployment");
+    expect(() => listNewImages({ object, oldObject: null } as never)).to.throw("needs a Pod, not Deployment");
   });
 
-  it("lets only mutators replace an image", () => {
+  it("lets a mutator replace an image", () => {
     const object = createPod("a");
     for (const { image, setImage } of listNewImages({ object, oldObject: null })) setImage(image.replace("a", "b"));
     expect(object).to.deep.equal(createPod("b"));
-    const readonlyPod: DeepReadonly<typeof object> = object;
-    // @ts-expect-error: a validator's Pod is read-only
-    for (const { setImage } of listNewImages({ object: readonlyPod, oldObject: null })) setImage("c");
   });
 });

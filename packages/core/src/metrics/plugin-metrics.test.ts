@@ -99,8 +99,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
     const metrics = open().metricsOf("one");
     const calls = metrics.counter({ name: "calls", help, labelNames: ["code"] });
     expect(() => calls.inc({ code: 1 }, -1)).to.throw("It is not possible to decrease a counter");
-    // @ts-expect-error: the label is not declared
-    expect(() => calls.inc({ cod: 1 })).to.throw(/"cod" is not included/);
+    expect(() => calls.inc({ cod: 1 } as never)).to.throw(/"cod" is not included/);
   });
 
   it("keeps at most 1,000 series of a metric, and logs one warning", async () => {

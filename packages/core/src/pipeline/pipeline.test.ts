@@ -89,8 +89,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       validate: [
         { on: { "v1/pods": ["*"], "v1/pods/*": ["*"] }, handle: (_, { deny }) => deny("first") },
         { on: { "v1/pods": ["UPDATE"] }, handle: (_, { deny }) => deny("for updates") },
-        // @ts-expect-error: a handler returns nothing
-        { on: { "*/*/*": ["*"] }, handle: () => false },
+        { on: { "*/*/*": ["*"] }, handle: () => false as never },
         { on: { "*/*/*": ["*"] }, handle: (_, { deny }) => deny("second") },
       ],
     });

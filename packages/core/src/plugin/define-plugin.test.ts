@@ -15,6 +15,14 @@ const definition = {
   },
 } as const;
 
+describe("definePlugin(definition)", () => {
+  it("returns a factory that keeps the configuration as it is given, without defaults", () => {
+    const factory = definePlugin(definition);
+    expect(factory({ level: 2 }).config).to.deep.equal({ level: 2 });
+    expect(factory().config).to.equal(undefined);
+  });
+});
+
 describe("isPlugin(value): value is Plugin", () => {
   it("returns true for a plugin of another copy of core", async () => {
     const url = new URL("./define-plugin.ts?another-copy", import.meta.url);

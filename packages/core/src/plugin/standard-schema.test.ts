@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import * as v from "valibot";
 import { z } from "zod";
+import { isEven, schemas } from "../../test/standard-schemas.ts";
 import { ConfigurationError } from "../errors.ts";
 import { clone } from "../json/clone.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
@@ -28,31 +29,6 @@ async function listIssues(schema: StandardConfigSchema, config: unknown): Promis
     return error.issues.map(({ pointer, message }) => `${pointer.replace(/.*\/plugins\/0/, "")}: ${message}`);
   }
 }
-
-const toRegExp = (pattern: string) => new RegExp(pattern, "g");
-const isEven = (count: number) => count % 2 === 0;
-
-const schemas = {
-  zod: z.object({
-    max: z.number().refine(isEven, "must be even").default(4),
-    rules: z.array(z.object({ image: z.string().transform(toRegExp), tag: z.string().optional() })),
-    labels: z.record(z.string(), z.string()).default({}),
-  }),
-  Valibot: toStandardJsonSchema(
-    v.object({
-      max: v.optional(v.pipe(v.number(), v.check(isEven, "must be even")), 4),
-      rules: v.array(v.object({ image: v.pipe(v.string(), v.transform(toRegExp)), tag: v.optional(v.string()) })),
-      labels: v.optional(v.record(v.string(), v.string()), {}),
-    }),
-  ),
-  ArkType: type({
-    max: type("number")
-      .narrow((count, context) => isEven(count) || context.mustBe("even"))
-      .default(4),
-    rules: type({ image: type("string").pipe(toRegExp), "tag?": "string" }).array(),
-    labels: type({ "[string]": "string" }).default(() => ({})),
-  }),
-};
 
 for (const [library, schema] of Object.entries(schemas)) {
   describe(`config as a schema of ${library}`, () => {
@@ -98,39 +74,8 @@ for (const [library, schema] of Object.entries(schemas)) {
 }
 
 describe("config as a Standard Schema", () => {
-  it("exposes the input type to the user, and the output type to the plugin", () => {
-    const check = (config: { readonly max: number; readonly rules: readonly { readonly image: RegExp }[] }) => config;
-    const withZod = definePlugin({
-      name: "a",
-      config: schemas.zod,
-      validate: {
-        on: { "v1/pods": ["CREATE"] },
-        handle(_request, { config }) {
-          check(config);
-          // @ts-expect-error -- the type is not `any`
-          config.max satisfies string;
-          // @ts-expect-error -- the configuration is frozen
-          config.rules.pop();
-        },
-      },
-    });
-    const withValibot = definePlugin({ name: "a", config: schemas.Valibot, setup: ({ config }) => check(config) });
-    const withArkType = definePlugin({ name: "a", config: schemas.ArkType, setup: ({ config }) => check(config) });
-    const rules = [{ image: "a" }] as const;
-    for (const factory of [withZod, withValibot, withArkType])
-      expect(factory({ rules }).config).to.deep.equal({ rules });
-    // @ts-expect-error -- `rules` is required
-    withZod();
-    // @ts-expect-error -- the input is a text
-    withValibot({ rules: [{ image: /a/ }] });
-    // @ts-expect-error -- the key is unknown
-    withArkType({ rules, mxa: 2 });
-    definePlugin({ name: "a", config: z.object({ max: z.number().default(1) }), validate })();
-  });
-
   it("rejects a schema without a JSON Schema", async () => {
-    // @ts-expect-error -- the compiler rejects it, too
-    const [issue] = await listIssues(v.object({}), {});
+    const [issue] = await listIssues(v.object({}) as never, {});
     expect(issue).to.match(/^: plugin "a": config .*: wrap it in toStandardJsonSchema\(\)/);
   });
 

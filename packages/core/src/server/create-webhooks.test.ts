@@ -97,8 +97,7 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
   it("doesn't start the watchdog, and rejects its option", async () => {
     await open();
     expect(getWatchdog(silentLogger)).to.equal(undefined);
-    // @ts-expect-error -- JavaScript callers can still pass it
-    const error = await open([deny], { watchdog: true }).catch(String);
+    const error = await open([deny], { watchdog: true } as never).catch(String);
     expect(error).to.include("/watchdog: is only an option of serve() and createServer()");
   });
 

@@ -386,3 +386,12 @@ export function relay<const On extends ReviewedResources>(
   for (const handler of handlers) handler(request);
   return request.operation;
 }
+
+definePlugin({
+  name: "returns",
+  validate: [
+    { on: { "v1/pods": ["CREATE"] }, handle() {} },
+    // @ts-expect-error: a handler returns nothing
+    { on: { "*/*/*": ["*"] }, handle: () => false },
+  ],
+});

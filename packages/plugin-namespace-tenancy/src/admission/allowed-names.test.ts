@@ -77,8 +77,7 @@ describe("namespace-tenancy: allowedNames", () => {
   });
 
   it("is required, and the error has an example", async () => {
-    // @ts-expect-error: allowedNames is required
-    const error = await admit([namespaceTenancy()], creates(namespace("team-a"))).catch(String);
+    const error = await admit([namespaceTenancy(undefined as never)], creates(namespace("team-a"))).catch(String);
     expect(error).to.include('"allowedNames" is missing; for example config: {"allowedNames":["team-*"]} [');
   });
 });

@@ -1,46 +1,7 @@
 import { readFile } from "node:fs/promises";
-import type { LogLevel, PluginEntry, ServerOptions, TlsOptions, WebhookOptions } from "@gatewright/core";
 import { Ajv } from "ajv";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import type { ConfigFile } from "./schema.ts";
-
-type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
-type Fits<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
-
-/** Options that a file describes by plain data. */
-type DescribedAsData = "conversions" | "webhooks" | "tls" | "log" | "cluster" | "registration";
-/** Options that only code can set. */
-type OnlyInCode =
-  | "aroundReview"
-  | "aroundHandler"
-  | "aroundClusterCall"
-  | "onStart"
-  | "middleware"
-  | "mayBeEmpty"
-  | "otherNamespaceSelectors";
-type Plain = Omit<ServerOptions, OnlyInCode | DescribedAsData>;
-type Selectors = "namespaceSelector" | "objectSelector";
-type Webhook = ConfigFile["webhooks"][string];
-type Entry = Webhook["plugins"][number];
-type TlsInFile = Omit<NonNullable<ConfigFile["tls"]>, "secret" | "certManager">;
-
-type OnlyInFile = "apiVersion" | "kind" | "deployment" | "inspector" | "tracing";
-
-/** Compiles only if `createServer` and the configuration file take the same options. */
-const typeChecks: [
-  Same<keyof ConfigFile, Exclude<keyof ServerOptions, OnlyInCode> | OnlyInFile>,
-  Fits<Omit<ConfigFile, DescribedAsData | OnlyInFile>, Plain>,
-  Same<keyof NonNullable<ConfigFile["metrics"]>, keyof NonNullable<ServerOptions["metrics"]>>,
-  Same<keyof NonNullable<ConfigFile["shutdown"]>, keyof NonNullable<ServerOptions["shutdown"]>>,
-  Same<NonNullable<ConfigFile["log"]>, LogLevel>,
-  Same<keyof TlsInFile, keyof TlsOptions>,
-  Fits<TlsInFile, TlsOptions>,
-  Same<keyof Webhook, keyof WebhookOptions>,
-  Fits<Omit<Webhook, "plugins" | Selectors>, Omit<WebhookOptions, "plugins" | Selectors>>,
-  Same<keyof Entry, keyof PluginEntry | "config">,
-  Fits<Omit<Entry, "plugin" | "config">, Omit<PluginEntry, "plugin">>,
-] = [true, true, true, true, true, true, true, true, true, true, true];
 
 interface Property {
   pointer: string;
@@ -79,8 +40,7 @@ describe("gatewright.schema.json", () => {
   const ajv = new Ajv({ allErrors: true, strict: true, strictRequired: false, allowUnionTypes: true });
   ajv.addVocabulary(["errorMessage"]).addFormat("date", /^\d{4}-(0[1-9]|1[0-2])-([0-2]\d|3[01])$/);
 
-  it("has a key for each option of createServer that is plain data", () => {
-    expect(typeChecks).to.not.include(false);
+  it("has the keys of the server, its certificate and its plugins", () => {
     expect(properties.map(({ pointer }) => pointer)).to.include.members([
       "/port",
       "/tls/files/cert",

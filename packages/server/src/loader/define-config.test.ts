@@ -105,8 +105,7 @@ describe("defineConfig(config)", () => {
   }
 
   it("rejects registration: true, and names the valid values", () => {
-    // @ts-expect-error The compiler rejects it too.
-    expect(() => defineConfig({ webhooks, deployment: {}, registration: true })).to.throw(
+    expect(() => defineConfig({ webhooks, deployment: {}, registration: true as never })).to.throw(
       /\/registration: .*\{\}.*false/,
     );
   });

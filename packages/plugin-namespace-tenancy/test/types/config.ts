@@ -1,0 +1,5 @@
+import namespaceTenancy from "../../src/index.ts";
+
+namespaceTenancy({ allowedNames: ["team-*"] });
+// @ts-expect-error: allowedNames is required
+namespaceTenancy();
