@@ -396,19 +396,22 @@ describe("the playground page", () => {
     }
   });
 
-  it("has the theme of the embedding page, and opens the full page with the edited manifest", async () => {
+  it("follows the site's theme, and opens the full page with that theme and the edited manifest", async () => {
     await page.goto(playground.site);
     const frame = page.frameLocator("iframe");
     await replaceText(frame.getByRole("textbox", { name: "Manifest" }), DEPLOYMENT);
     await frame.getByText("Denied: Deployment shop").waitFor();
     const getScheme = () => page.evaluate("getComputedStyle(frames[0].document.body).colorScheme");
     expect(await getScheme()).to.equal("dark");
-    await page.evaluate('document.documentElement.className = ""');
-    expect(await getScheme()).to.equal("light dark");
     const opening = page.context().waitForEvent("page");
     await frame.getByRole("link", { name: "Open the full playground" }).click();
     const full = await opening;
     await getResult(full).getByText("Denied: Deployment shop").waitFor();
     await full.getByLabel("Example").waitFor();
+    expect(await full.evaluate("getComputedStyle(document.body).colorScheme")).to.equal("dark");
+    for (const [theme, scheme] of Object.entries({ light: "light", auto: "light dark" })) {
+      await page.evaluate(`localStorage.setItem("vitepress-theme-appearance", "${theme}")`);
+      await page.waitForFunction(`getComputedStyle(frames[0].document.body).colorScheme === "${scheme}"`);
+    }
   });
 });

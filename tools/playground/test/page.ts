@@ -18,7 +18,8 @@ const CONTENT_TYPES: Record<string, string> = {
 };
 
 /** A page of a site with a dark theme, which embeds the playground. */
-const EMBEDDING_PAGE = `<!doctype html><html class="dark"><body style="margin: 0">
+const EMBEDDING_PAGE = `<!doctype html><body style="margin: 0">
+  <script>localStorage.setItem("vitepress-theme-appearance", "dark")</script>
   <iframe src="playground/?embed#policy=no-latest-tag" style="width: 100%; height: 560px; border: 0"></iframe>`;
 
 /** Matches `/site/playground/` with an optional file name. All other paths get `EMBEDDING_PAGE`. */

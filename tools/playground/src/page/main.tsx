@@ -3,18 +3,9 @@ import { App } from "./app.tsx";
 import { restoreDraft } from "./draft.ts";
 import { openLink } from "./open-link.ts";
 import { Sandbox } from "./sandbox.ts";
+import { followSiteTheme } from "./theme.ts";
 
 const isEmbedded = new URLSearchParams(location.search).has("embed");
-
-/** Uses the dark theme while the embedding page has the class `dark`. */
-function followParentTheme(): void {
-  // `frameElement` is null for a parent with another origin.
-  const root = frameElement?.ownerDocument.documentElement;
-  if (root === undefined) return;
-  const update = () => document.documentElement.classList.toggle("dark", root.classList.contains("dark"));
-  new MutationObserver(update).observe(root, { attributeFilter: ["class"] });
-  update();
-}
 
 const sandbox = new Sandbox();
 let appKey = 0;
@@ -29,7 +20,7 @@ async function showCurrentLink(): Promise<void> {
   render(<App key={++appKey} opened={opened} sandbox={sandbox} isEmbedded={isEmbedded} />, document.body);
 }
 
-if (isEmbedded) followParentTheme();
-else restoreDraft();
+followSiteTheme();
+if (!isEmbedded) restoreDraft();
 addEventListener("hashchange", () => void showCurrentLink());
 void showCurrentLink();
