@@ -106,7 +106,7 @@ describe("the documented commands that delete objects", () => {
   });
 
   it("stop tenants from creating and labeling namespaces before namespace-tenancy is uninstalled", async () => {
-    await apply(await findBlock("packages/plugin-namespace-tenancy/README.md", "name: own-namespace"));
+    await apply(await findBlock("packages/plugin-namespace-tenancy/docs/setup.md", "name: own-namespace"));
     await shell(`
       kubectl create namespace team-amy
       kubectl create clusterrolebinding tenants --clusterrole create-namespaces --user amy
@@ -195,7 +195,7 @@ describe("the documented commands that delete objects", () => {
         kubectl create rolebinding $name --clusterrole view --group gatewright-owners
       done
       kubectl label resourcequotas,rolebindings --all app.kubernetes.io/managed-by=gatewright`);
-    const listed = await shell(await findBlock("packages/plugin-namespace-tenancy/README.md", "get rolebindings"));
+    const listed = await shell(await findBlock("packages/plugin-namespace-tenancy/docs/setup.md", "get rolebindings"));
     expect(listed.match(/(?<=^default +)\S+/gm)).to.have.members(["gatewright-owners", "gatewright-members"]);
     await shell(await findBlock("docs/operations.md", "delete resourcequotas"));
     expect(await list("resourcequotas")).to.deep.equal(["resourcequota/copy"]);

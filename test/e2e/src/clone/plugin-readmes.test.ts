@@ -32,10 +32,9 @@ describe("the first steps in a reference plugin's README", () => {
     it(`${plugin}: pass the check with gatewright dev`, async () => {
       const file = `packages/plugin-${plugin}/README.md`;
       const page = toUnreleased(readFileSync(file, "utf8"));
-      const [install = "", config = "", start = "", check = ""] = findSnippets(
-        file,
-        page.slice(page.indexOf("## Installation")),
-      ).map(({ code }) => code.trim());
+      const [install = "", config = "", start = "", check = ""] = findSnippets(file, page)
+        .filter(({ language }) => ["sh", "ts", "console"].includes(language))
+        .map(({ code }) => code.trim());
       expect(start).to.include("gatewright dev");
       await machine.sh(/(?<=`)npm init[^`]+/.exec(page)?.[0] ?? expect.fail("no npm init"));
       await machine.expectVendor(`. ${install.match(/(?<= )@?gatewright\S*/g)?.join(" ")}`);

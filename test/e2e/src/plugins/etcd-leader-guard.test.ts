@@ -188,11 +188,11 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     }
   });
 
-  it("keeps two Pods of a StatefulSet that is scaled to zero, until the README's procedure is followed", async () => {
+  it("keeps two Pods of a StatefulSet that is scaled to zero, until the documented procedure is followed", async () => {
     await scale(0);
     await waitUntil(async () => (await listPodUids()).length === 2, { what: "the end of one Pod" });
-    const readme = await readFile("packages/plugin-etcd-leader-guard/README.md", "utf8");
-    const [, script = ""] = /### Scaling etcd to zero[^]*?```sh\n([^]*?)\n```/.exec(readme) ?? [];
+    const page = await readFile("packages/plugin-etcd-leader-guard/docs/overriding.md", "utf8");
+    const [, script = ""] = /## Scaling etcd to zero[^]*?```sh\n([^]*?)\n```/.exec(page) ?? [];
     for (const command of script.split("\n")) {
       // The test bed supplies `kubectl` and its own namespace.
       const { exitCode, stderr } = await bed.kubectl(command.replace(" --namespace etcd", "").split(" ").slice(1));

@@ -228,11 +228,11 @@ export function useInstalledTenancy(config?: TenancyConfig): InstalledTenancy {
   return tenancy;
 }
 
-/** Returns the roles for tenants in the README of namespace-tenancy. */
+/** Returns the roles for tenants on the setup page of namespace-tenancy. */
 async function readTenantRoles(): Promise<object[]> {
-  const file = "../../../../packages/plugin-namespace-tenancy/README.md";
-  const readme = await readFile(new URL(file, import.meta.url), "utf8");
-  const blocks = [...readme.matchAll(/```yaml\n(.*?)```/gs)].map(([, yaml = ""]) => yaml);
+  const file = "../../../../packages/plugin-namespace-tenancy/docs/setup.md";
+  const page = await readFile(new URL(file, import.meta.url), "utf8");
+  const blocks = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, yaml = ""]) => yaml);
   const roles = blocks.find((yaml) => yaml.includes("name: create-namespaces")) ?? "";
   return roles.split("\n---\n").map((role) => parse(role));
 }

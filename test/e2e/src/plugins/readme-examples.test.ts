@@ -1,3 +1,4 @@
+import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import namespaceQuota from "@gatewright/plugin-namespace-quota";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
@@ -11,6 +12,23 @@ async function readExamples(plugin: string) {
   const readme = await readFile(`packages/plugin-${plugin}/README.md`, "utf8");
   return [...readme.matchAll(/```yaml\n(.*?)```/gs)].map(([, yaml = ""]) => parse(yaml));
 }
+
+describe("the READMEs of the reference plugins", () => {
+  it("have the same sections in the same order", async () => {
+    const files = globSync("packages/plugin-*/README.md");
+    expect(files).to.have.length(4);
+    for (const file of files) {
+      const headings = (await readFile(file, "utf8")).match(/(?<=^## ).*/gm);
+      expect(headings, file).to.deep.equal([
+        "Configuration",
+        "Check that it works",
+        "Options",
+        "Special cases",
+        "Limitations",
+      ]);
+    }
+  });
+});
 
 describe("the examples in the READMEs of the reference plugins", () => {
   it("namespace-quota: no label gives a new namespace more than the catch-all quota", async () => {

@@ -152,10 +152,10 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
     await until("the new RoleBinding", isChanged);
   });
 
-  it("shows protected annotations with the command of the README", async () => {
-    const file = "../../../../packages/plugin-namespace-tenancy/README.md";
-    const readme = await readFile(new URL(file, import.meta.url), "utf8");
-    const [, command = ""] = /^kubectl (get namespaces .*)$/m.exec(readme) ?? [];
+  it("shows protected annotations with the command of the setup page", async () => {
+    const file = "../../../../packages/plugin-namespace-tenancy/docs/setup.md";
+    const page = await readFile(new URL(file, import.meta.url), "utf8");
+    const [, command = ""] = /^kubectl (get namespaces .*)$/m.exec(page) ?? [];
     const printed = await kubectl(...command.replaceAll("'", "").split(" "));
     expect(printed).to.include(`${NODE_SELECTOR}:pool=forged`);
   });

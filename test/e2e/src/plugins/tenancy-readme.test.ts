@@ -12,6 +12,8 @@ import { gatewright } from "./gatewright-command.ts";
 import { NAMESPACES, OWNERS, RBAC, RBAC_GROUP, useInstalledTenancy } from "./installed-tenancy.ts";
 
 const README = "packages/plugin-namespace-tenancy/README.md";
+const SETUP_PAGE = "packages/plugin-namespace-tenancy/docs/setup.md";
+const OWNERS_PAGE = "packages/plugin-namespace-tenancy/docs/owners-and-members.md";
 const MANUAL_SETUP_PAGE = "packages/plugin-namespace-tenancy/docs/manual-setup.md";
 const UNINSTALL_PAGE = "packages/plugin-namespace-tenancy/docs/uninstall.md";
 
@@ -45,8 +47,7 @@ describe("the namespace-tenancy docs", () => {
     const { stderr } = await replace();
     const [command = ""] = /annotate namespace .*members=/.exec(stderr) ?? expect.fail(stderr);
     expect((await plane.request(`${NAMESPACES}/replaced`)).body.metadata.annotations[OWNERS]).to.equal('["alice"]');
-    const readme = await readFile(README, "utf8");
-    expect(readme).to.include(command.replace("replaced", "team-a"));
+    expect(await readFile(OWNERS_PAGE, "utf8")).to.include(command.replace("replaced", "team-a"));
     expect(await plane.kubectl(command.split(" "))).to.include({ exitCode: 0 });
     await waitUntil(async () => (await tenancy.request("alice", `${NAMESPACES}/replaced/configmaps`)).status === 403);
     expect(await replace()).to.include({ exitCode: 0 });
@@ -155,7 +156,7 @@ describe("the namespace-tenancy docs", () => {
       },
     };
     const headings =
-      (await readFile(README, "utf8")).match(/(?<=^### ).*/gm)?.filter((heading) => heading in steps) ?? [];
+      (await readFile(SETUP_PAGE, "utf8")).match(/(?<=^## ).*/gm)?.filter((heading) => heading in steps) ?? [];
     expect(headings).to.have.members(Object.keys(steps));
 
     await waitUntil(isAuthorized, { what: "the RoleBinding" });
@@ -168,7 +169,7 @@ describe("the namespace-tenancy docs", () => {
         expect((await turnOff()).status, `after "${heading}"`).to.equal(403);
       }
       expect((await turnOff()).text).to.include("this key is protected");
-      // This is why the README says to delete the roles before going back.
+      // This is why the page says to delete the roles before going back.
       await tenancy.replace("warn");
       expect((await turnOff()).status).to.equal(200);
     } finally {
