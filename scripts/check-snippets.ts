@@ -101,8 +101,12 @@ function writeSnippet({ file, line, code }: Snippet): string {
 
 rmSync(OUTPUT_FOLDER, { recursive: true, force: true });
 linkPackages();
-// This page tells its readers to copy the file that its snippet imports.
+// These pages tell their readers to copy the files that their snippets import.
 cpSync("examples/server/src/webhooks.ts", join(OUTPUT_FOLDER, "examples__server__README.md/webhooks.ts"));
+for (const name of ["add-a-sidecar", "protect-from-deletion"]) {
+  const pageFolder = join(OUTPUT_FOLDER, `examples__recipes__src__${name}.md`);
+  cpSync(`examples/recipes/src/${name}.ts`, join(pageFolder, `plugins/${name}.ts`));
+}
 writeFileSync(join(OUTPUT_FOLDER, "tsconfig.json"), JSON.stringify(TSCONFIG));
 
 const errors: string[] = [];

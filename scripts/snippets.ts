@@ -20,6 +20,7 @@ const DOCUMENT_GLOBS = [
   "{packages,extras,tools}/*/README.md",
   "{packages,extras}/*/docs/**/*.md",
   "examples/**/README.md",
+  "examples/recipes/src/*.md",
   "test/{e2e,bench}/**/*.md",
 ];
 

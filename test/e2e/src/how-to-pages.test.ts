@@ -76,8 +76,8 @@ describe("docs/migrating-from-pepr.md", () => {
   });
 });
 
-describe("docs/guides/inject-a-sidecar.md", () => {
-  const page = "docs/guides/inject-a-sidecar.md";
+describe("examples/recipes/src/add-a-sidecar.md", () => {
+  const page = "examples/recipes/src/add-a-sidecar.md";
   const bed = useTestBed();
   const text = readFileSync(page, "utf8").replaceAll(/\s+/g, " ");
   const [, advised = "", obvious = ""] = /Write `(object\..+?)`, because with `(object\..+?)`/.exec(text) ?? [];
@@ -91,15 +91,16 @@ describe("docs/guides/inject-a-sidecar.md", () => {
 
   /** Serves the page's injector behind a match condition, and returns what happens to each Pod. */
   async function createPods(condition: string): Promise<Record<string, string>> {
-    // Without its label check, the plugin injects the sidecar into every Pod that it receives.
-    const configFile = await writeProject(page, (code) => code.replace(/metadata\.labels.* !== "true" \|\| /, ""));
-    const { plugins } = (await import(pathToFileURL(configFile).href)).default.webhooks["sidecar.example.com"];
+    const { default: addASidecar } = await import(pathToFileURL(page.replace(/md$/, "ts")).href);
+    const plugins = [addASidecar({ image: "log-shipper:1" })];
+    // With this label, the plugin injects the sidecar into every Pod that it receives.
+    const labels = { [key]: "true" };
     await bed.serve(plugins, { matchConditions: [{ name: "opted-in", expression: condition.replace("KEY", key) }] });
     const results: Record<string, string> = {};
     for (const [name, annotations] of Object.entries(annotationsByPod)) {
       const path = `/api/v1/namespaces/${bed.namespace}/pods?dryRun=All`;
       const { status, body } = await bed.plane.request(path, {
-        body: { ...pod(name), metadata: { name, annotations } },
+        body: { ...pod(name), metadata: { name, labels, annotations } },
       });
       if (status === 201) results[name] = body.spec.initContainers ? "injected" : "skipped";
       else results[name] = /no such key: .*/.exec(body.message)?.[0] ?? body.message;

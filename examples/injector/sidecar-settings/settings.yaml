@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: sidecar-settings, namespace: gatewright-system }
+data:
+  image: registry.example.com/log-shipper:2
