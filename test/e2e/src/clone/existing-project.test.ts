@@ -13,6 +13,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { writeKubeconfig } from "../../../../packages/kubernetes/test/kubeconfig.ts";
 import { findSnippets } from "../../../../scripts/snippets.ts";
+import { readDocumentedFile } from "../documented-file.ts";
 import { buildImage } from "./build-image.ts";
 import { commonJsPackage, esmWorkspace, getTierPlugin, type HandwrittenProject } from "./handwritten-projects.ts";
 import { MANAGERS, type ManagerName, UsersMachine, writeFiles } from "./users-machine.ts";
@@ -44,7 +45,8 @@ function replace(source: string, part: string | RegExp, replacement: string): st
 /** Returns the source files of both pages in the project's style, plus a plugin that uses the project's own code. */
 function getSources(project: HandwrittenProject): Record<string, string> {
   const sources: Record<string, string> = { "src/paid-tier.ts": getTierPlugin(project) };
-  for (const { code } of snippets.filter(({ language }) => language === "ts")) {
+  const blocks = snippets.filter(({ language }) => language === "ts").map(({ code }) => code);
+  for (const code of [...blocks, readDocumentedFile("docs/guides/test.md", "integration.test.ts")]) {
     const [, name = ""] = /^\/\/ (?:src\/)?(.+)/.exec(code) ?? [];
     const withPlugin =
       name === "gatewright.config.ts"

@@ -14,9 +14,10 @@ import type { ControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { findSnippets } from "../../../../scripts/snippets.ts";
+import { readDocumentedFile } from "../documented-file.ts";
 import { createEmptyProject, type PackedProject, registry } from "./packed-project.ts";
 
-const PAGE = "docs/build-tools.md";
+const PAGE = "docs/guides/existing-project.md";
 const snippets = findSnippets(PAGE, readFileSync(PAGE, "utf8"));
 const commands = snippets
   .filter(({ language }) => language === "sh")
@@ -36,6 +37,31 @@ const NEST_PACKAGES = [
   "@types/node@26",
   "typescript@5.8",
 ];
+
+/** The settings that a NestJS project typically has. */
+const NEST_TSCONFIG = {
+  compilerOptions: {
+    module: "nodenext",
+    target: "es2023",
+    experimentalDecorators: true,
+    emitDecoratorMetadata: true,
+    skipLibCheck: true,
+    strict: true,
+    outDir: "dist",
+  },
+  files: ["app.ts"],
+};
+
+/** The files of the page, and those that it takes from other guides. */
+const FILES = {
+  "app.ts": readDocumentedFile(PAGE, "app.ts"),
+  "jest.config.json": readDocumentedFile(PAGE, "jest.config.json"),
+  "tsconfig.json": JSON.stringify(NEST_TSCONFIG),
+  "no-host-network.ts": readDocumentedFile("docs/guides/serve.md", "no-host-network.ts"),
+  "main.ts": readDocumentedFile("docs/guides/serve.md", "main.ts").replace("await serve({", "void serve({ port: 0,"),
+  "services.ts": readDocumentedFile("docs/guides/test.md", "plugins/services.ts"),
+  "services.test.ts": readDocumentedFile("docs/guides/test.md", "plugins/services.test.ts"),
+};
 
 const NAMESPACE = "build-tools";
 
@@ -90,15 +116,11 @@ describe(`${PAGE}, with the packed packages`, () => {
   const runShell = (command: string, folder = ".") => project.expectRun("sh", "-c", `cd ${folder} && ${command}`);
 
   /** Writes files of the page into a folder of the project, which shares the project's `node_modules`. */
-  function writeRecipe(folder: string, type: "module" | "commonjs", files: string[]): string {
+  function writeRecipe(folder: string, type: "module" | "commonjs", files: (keyof typeof FILES)[]): string {
     const path = join(project.folder, folder);
     mkdirSync(path, { recursive: true });
     writeFileSync(join(path, "package.json"), JSON.stringify({ type }));
-    for (const file of ["no-host-network.ts", ...files]) {
-      const snippet = snippets.find(({ code }) => code.startsWith(`// ${file}\n`));
-      if (snippet === undefined) throw new Error(`${PAGE} has no file ${file}`);
-      writeFileSync(join(path, file), snippet.code);
-    }
+    for (const file of ["no-host-network.ts", ...files] as const) writeFileSync(join(path, file), FILES[file]);
     return path;
   }
 
@@ -229,7 +251,7 @@ describe(`${PAGE}, with the packed packages`, () => {
 
   it("reviews requests in a NestJS application with CommonJS", async () => {
     const folder = writeRecipe("nest", "commonjs", ["app.ts", "tsconfig.json"]);
-    await runShell(findCommand("npx tsc"), "nest");
+    await runShell("npx tsc", "nest");
     expect(readFileSync(join(folder, "dist/app.js"), "utf8")).to.include('require("@gatewright/core")');
     // A server without the option `tls` writes a certificate for this machine.
     const script = `
@@ -264,9 +286,9 @@ describe(`${PAGE}, with the packed packages`, () => {
   });
 
   it("runs PluginTester in vitest", async () => {
-    writeRecipe("vitest", "module", ["no-host-network.test.ts"]);
+    writeRecipe("vitest", "module", ["services.ts", "services.test.ts"]);
     const output = await runShell(`NO_COLOR=1 ${findCommand("npx vitest")}`, "vitest");
-    expect(output).to.match(/Tests +5 passed/);
+    expect(output).to.match(/Tests +6 passed/);
   });
 
   for (const version of [30, 29]) {
@@ -274,8 +296,8 @@ describe(`${PAGE}, with the packed packages`, () => {
       if (version === 29) await project.expectRun("npm", "install", "jest@29");
       expect(await runShell("npx jest --version")).to.match(new RegExp(`^${version}\\.`));
       for (const type of ["module", "commonjs"] as const) {
-        writeRecipe("jest", type, ["no-host-network.test.ts", "jest.config.json"]);
-        expect(await runShell(findCommand("npx jest"), "jest")).to.match(/Tests: +5 passed/);
+        writeRecipe("jest", type, ["services.ts", "services.test.ts", "jest.config.json"]);
+        expect(await runShell(findCommand("npx jest"), "jest")).to.match(/Tests: +6 passed/);
       }
     });
   }
