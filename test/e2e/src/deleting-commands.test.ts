@@ -49,7 +49,7 @@ describe("the documented commands that delete objects", () => {
   }
 
   it("delete only this installation's unused ConfigMaps, and none if they can't list the ReplicaSets", async () => {
-    const cleanUp = await findBlock("docs/operations.md", "get configmaps");
+    const cleanUp = await findBlock("docs/upgrading.md", "get configmaps");
     const listConfigMaps = () => list(`configmaps ${IN_NAMESPACE} --field-selector metadata.name!=kube-root-ca.crt`);
     await generate("gatewright", 1, "-o", "kustomize", "--output-dir", join(plane.dir, "base"));
     await shell("kubectl create namespace gatewright-system");
@@ -91,14 +91,14 @@ describe("the documented commands that delete objects", () => {
     const others = await listRbac();
     await apply(await generate("argo", 1));
     expect(await listRbac()).to.have.length(others.length + 4);
-    const cleanUp = await findBlock("docs/gitops.md", "delete clusterroles");
+    const cleanUp = await findBlock("docs/uninstalling.md", "delete clusterroles");
     await shell(cleanUp.replace(/^name=.*/, "name=argo"));
     expect(await listRbac()).to.deep.equal(others);
   });
 
   it("disable the webhooks with the CLI's field manager, because Flux reverts kubectl's changes", async () => {
     await apply(await generate("gatewright", 1));
-    await shell(await findBlock("docs/deploying.md", "unregistered=true"));
+    await shell(await findBlock("docs/uninstalling.md", "unregistered=true"));
     const fields = `jsonpath='{.metadata.managedFields[?(@.manager=="gatewright-cli")].fieldsV1}'`;
     expect(await shell(`kubectl get deployment gatewright ${IN_NAMESPACE} --output ${fields}`)).to.include(
       "gatewright.dev/unregistered",
@@ -179,12 +179,12 @@ describe("the documented commands that delete objects", () => {
 
     await shell(`kubectl create secret generic hook-issued --namespace platform
       kubectl label secret hook-issued --namespace platform controller.cert-manager.io/fao=true`);
-    const uninstall = await findBlock("docs/deploying.md", "unused:0");
-    await shell(uninstall.replace(/^.* unregister\n.* manifests .*/, "cat hook-manifests.yaml |"));
-    const cleanUp = await findBlock("docs/deploying.md", "delete secrets");
+    const uninstall = await findBlock("docs/uninstalling.md", "unused:0");
+    await shell(uninstall.replace(/^.* manifests .*/, "cat hook-manifests.yaml |"));
+    const cleanUp = await findBlock("docs/uninstalling.md", "delete secrets");
     await shell(cleanUp.replace(/^name=.*/, "name=hook namespace=platform"));
     expect(await readState()).to.include("gatewright-name.platform");
-    await shell(`namespace=platform\n${await findBlock("docs/deploying.md", "tenancy.gatewright.dev/creator-id")}`);
+    await shell(`namespace=platform\n${await findBlock("docs/uninstalling.md", "tenancy.gatewright.dev/creator-id")}`);
     expect(await readState()).to.equal(original);
   });
 
@@ -197,9 +197,9 @@ describe("the documented commands that delete objects", () => {
       kubectl label resourcequotas,rolebindings --all app.kubernetes.io/managed-by=gatewright`);
     const listed = await shell(await findBlock("packages/plugin-namespace-tenancy/docs/setup.md", "get rolebindings"));
     expect(listed.match(/(?<=^default +)\S+/gm)).to.have.members(["gatewright-owners", "gatewright-members"]);
-    await shell(await findBlock("docs/operations.md", "delete resourcequotas"));
+    await shell(await findBlock("docs/uninstalling.md", "delete resourcequotas"));
     expect(await list("resourcequotas")).to.deep.equal(["resourcequota/copy"]);
-    await shell(await findBlock("docs/operations.md", "delete rolebindings"));
+    await shell(await findBlock("docs/uninstalling.md", "delete rolebindings"));
     expect(await list("rolebindings")).to.deep.equal(["rolebinding.rbac.authorization.k8s.io/copy"]);
   });
 });

@@ -33,7 +33,7 @@ const commands = findBlock("docs/deploying.md", "existing=")
   .trim()
   .split(/(?<!&&)\n/);
 const install = commands.at(-1) ?? "";
-const uninstall = findBlock("docs/deploying.md", "unused:0").replace("gatewright unregister", "");
+const uninstall = findBlock("docs/uninstalling.md", "unused:0");
 /** The lines from the check to `kubectl apply`, and those from `kubectl get` to `kubectl delete`. */
 const [checkAndApply = "?"] = /existing=[^]*-f webhook\.yaml/.exec(install) ?? [];
 const [selectAndDelete = "?"] = /kubectl get[^]*/.exec(uninstall) ?? [];
@@ -63,7 +63,8 @@ describe("the first commands of docs/deploying.md", () => {
     for (const page of pages) {
       const blocks = readBlocks(page).filter((code) => /(?:gatewright |webhook:)manifests/.test(code));
       const first = blocks.find((code) => code.includes("kubectl apply"));
-      if (first !== undefined) expect(first, page).to.include(checkAndApply);
+      // An upgrade is meant to replace the existing objects.
+      if (first !== undefined && page !== "docs/upgrading.md") expect(first, page).to.include(checkAndApply);
       for (const code of blocks) if (code.includes("kubectl delete")) expect(code, page).to.include(selectAndDelete);
     }
   });

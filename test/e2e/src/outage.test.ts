@@ -318,9 +318,9 @@ describe("an outage", () => {
       await untilReadyz(enforcing, "ok");
     });
 
-    it("fails requests in a terminating replica, so docs/deploying.md waits for the old Pods to exit", async () => {
+    it("fails requests in a terminating replica, so docs/upgrading.md waits for the old Pods to exit", async () => {
       const [section] =
-        /^### Removing a plugin's access.*?^#/ms.exec(await readFile("docs/deploying.md", "utf8")) ?? [];
+        /^### Removing a plugin's access.*?^#/ms.exec(await readFile("docs/upgrading.md", "utf8")) ?? [];
       expect(section).to.include("old Pods have exited");
       const namespace = "removed";
       const reader = definePlugin({

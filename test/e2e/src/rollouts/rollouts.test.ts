@@ -6,7 +6,7 @@ import { after, before, describe, it } from "mocha";
 import { Installation } from "./installation.ts";
 import { autoscalers, pods, type Release, type Traffic } from "./releases.ts";
 
-const GUIDE = "docs/deploying.md";
+const GUIDE = "docs/upgrading.md";
 
 interface Change {
   readonly from: Release;
