@@ -7,7 +7,12 @@ import { listEntries } from "../../scripts/entries.ts";
 import { readDocuments } from "./src/documents.ts";
 import { createAlertPages, createErrorPages } from "./src/errors-and-alerts.ts";
 import { addExample } from "./src/home-page.ts";
-import { createApiPages, createCommandsPage, createConfigurationPage } from "./src/reference.ts";
+import {
+  createApiPages,
+  createCommandsPage,
+  createConfigurationPage,
+  createDoctorChecksPage,
+} from "./src/reference.ts";
 
 const siteFolder = import.meta.dirname;
 const cacheFolder = join(siteFolder, ".cache");
@@ -25,6 +30,7 @@ const pages = [
   ...createAlertPages(documents),
   createCommandsPage(),
   createConfigurationPage(),
+  createDoctorChecksPage(),
   ...(await createApiPages(listEntries().filter(({ isForUsers }) => isForUsers))),
 ];
 for (const { route, markdown } of pages) {

@@ -94,7 +94,7 @@ describe("the site", () => {
       page.getByRole("link", { name: "Get started" }),
       page.locator(".language-ts", { hasText: '["CREATE", "UPDATE"]' }),
       page.locator(".language-console", {
-        hasText: /creating.*required.*web created.*patching.*required/s,
+        hasText: /creating "without-label.yaml".*required.*web created.*patching "empty-label.yaml".*required/s,
       }),
     ]) {
       const { y, height } = (await part.boundingBox())!;
@@ -107,7 +107,8 @@ describe("the site", () => {
     const shown = await page.locator(".language-console code").textContent();
     await page.getByRole("link", { name: "Open in the playground" }).click();
     await page.getByText("definePlugin").first().waitFor();
-    expect(shown).to.include(await page.locator(".terminal .error").textContent());
+    const error = await page.locator(".terminal .error").textContent();
+    expect(shown).to.include(error?.replace("manifest.yaml", "without-label.yaml"));
     await page.goto(url);
     await page.getByRole("link", { name: "Get started" }).click();
     await page.waitForURL(`${url}start.html`);
@@ -282,10 +283,13 @@ describe("the site", () => {
     }
   });
 
-  it("has reference pages from docstrings, the JSON Schema and --help", () => {
+  it("has reference pages from docstrings, the JSON Schema, --help and the doctor's checks", () => {
     const reference = (name: string) => readRepositoryFile(`${DIST}/reference/${name}.html`);
     expect(reference("core")).to.include('id="defineplugin"');
     expect(reference("configuration")).to.include("webhooks.NAME.plugins[].enforcement");
+    expect(reference("configuration")).to.include("Service: https://host:port, without a path");
+    expect(reference("doctor-checks")).to.include('id="gwd101-namespace-status"');
+    expect(readRepositoryFile(`${DIST}/docs/doctor.html`)).to.match(/<main[^]*reference\/doctor-checks[^]*<\/main>/);
     expect(reference("commands")).to.include("Usage: gatewright certs rotate");
   });
 });

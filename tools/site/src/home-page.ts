@@ -21,7 +21,8 @@ export async function addExample(page: Page, review: ReviewFunction): Promise<Pa
     const { issues, objects } = await review({ ...state, ...changes });
     if (issues[0]) throw new Error(`The example of the first page fails: ${issues[0].message}`);
     lines.push(`$ kubectl apply -f ${file}`);
-    lines.push(...objects.flatMap(({ output }) => output));
+    // The playground calls every manifest `manifest.yaml`.
+    lines.push(...objects.flatMap(({ output }) => output).map((line) => line.replace("manifest.yaml", file)));
   }
   const example = `${toBlock("ts", state.code)}\n\n${toBlock("console", lines.join("\n"))}`;
   const markdown = page.markdown

@@ -41,8 +41,8 @@ function rewriteLinks(md: MarkdownRenderer, pages: Page[]): void {
     const [path = "", hash = ""] = href.split(/(?=#)/);
     const file = posix.join(posix.dirname(source), path);
     const page = findPage(file);
-    // A generated page can have another file as its source, such as the JSON Schema. Link to that file itself.
-    if (page?.source.endsWith(".md")) return `/${page.route}.md${hash}`;
+    // A generated page can have a JSON file as its source, such as the JSON Schema. Link to that file itself.
+    if (page !== undefined && !page.source.endsWith(".json")) return `/${page.route}.md${hash}`;
     if (!existsSync(join(ROOT, file))) throw new Error(`${source}: ${href} does not exist.`);
     if (REPOSITORY === undefined) return undefined;
     const kind = statSync(join(ROOT, file)).isDirectory() ? "tree" : "blob";

@@ -1,4 +1,5 @@
-/** Reference pages from `--help`, the JSON Schema of the configuration, and docstrings. */
+/** Reference pages from `--help`, the JSON Schema of the configuration, the doctor's checks, and docstrings. */
+import { execFileSync } from "node:child_process";
 import { join, posix } from "node:path";
 import { Application } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
@@ -41,6 +42,15 @@ export const createCommandsPage = (): Page => ({
   markdown: ["# Commands and options", ...describeCommand([])].join("\n\n"),
 });
 
+export const createDoctorChecksPage = (): Page => ({
+  route: "reference/doctor-checks",
+  source: "tools/cli/src/doctor/checks",
+  markdown: execFileSync(process.execPath, ["tools/cli/scripts/print-doctor-checks.ts"], {
+    cwd: ROOT,
+    encoding: "utf8",
+  }),
+});
+
 function describeType(schema: Schema): string[] {
   if (schema.enum) return schema.enum.map((value) => `\`${String(value)}\``);
   return schema.anyOf?.flatMap(describeType) ?? [schema.type ?? []].flat();
@@ -56,7 +66,8 @@ function describeKeys(schema: Schema, path: string): string[] {
       child.default !== undefined && `default \`${JSON.stringify(child.default)}\``,
     ].filter(Boolean);
     const summary = facts.length === 0 ? "" : ` (${facts.join(", ")})`;
-    const escapedText = child.description?.replaceAll(/[<*_[]/g, "\\$&") ?? "";
+    // Escape colons too, or a placeholder such as `https://host:port` would become a link.
+    const escapedText = child.description?.replaceAll(/[<*_[:]/g, "\\$&") ?? "";
     // A backslash at the end of a line is a line break in Markdown. Remove it if no description follows.
     const entry = `**\`${key}\`**${summary}\\\n${escapedText}`.replace(/\\\n$/, "");
     return [...(path === "" ? [`## ${key}`] : []), entry, ...describeKeys(child, key)];

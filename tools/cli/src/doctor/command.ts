@@ -33,7 +33,7 @@ export function doctorCommand(terminal: Terminal): Command {
       "Checks webhook configurations and ValidatingAdmissionPolicies from any vendor for bypasses, outage risks, " +
         "and problems with certificates, timeouts and Services. Also shows what still works if all webhook servers " +
         "are down. Reads files, folders or standard input (-), the webhooks of a configuration file, or the " +
-        "cluster. docs/doctor/checks.md explains each finding. This command is experimental: its output can change " +
+        "cluster. Each finding comes with its reason and a fix. This command is experimental: its output can change " +
         "in any release.",
     )
     .argument("[files...]", "YAML or JSON manifests, folders, or - for standard input")

@@ -28,7 +28,7 @@ export interface Location {
 
 /** A problem that `gatewright doctor` found in a Kubernetes object, with an explanation and advice. */
 export interface Finding {
-  /** Stable id: `GWD101-namespace-status`. Each id has a section in `docs/doctor/checks.md`. */
+  /** Stable id: `GWD101-namespace-status`. */
   readonly id: string;
   readonly severity: Severity;
   readonly where: Location;

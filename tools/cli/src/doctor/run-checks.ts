@@ -17,7 +17,7 @@ import type { Snapshot } from "./inventory.ts";
 import { listNotChecked } from "./not-checked.ts";
 import { createOutageRows, type OutageRow } from "./outage/outage-report.ts";
 
-/** All checks of `gatewright doctor`, in the groups of `docs/doctor/checks.md`. Each group is sorted by id. */
+/** All checks of `gatewright doctor`, in the groups of the site's page "Doctor checks". Each group is sorted by id. */
 export const checkGroups = [
   {
     title: "Bypasses",
