@@ -26,7 +26,7 @@ const BLOCKING_ERRORS = /^GW_PLUGIN_(?:ERROR|TIMEOUT)$/;
 
 /** Finds the sections and table rows of the documentation whose name matches a regular expression. */
 function findEntries(documents: Page[], namePattern: string): Entry[] {
-  // A heading such as `## GW_CLUSTER`, and the text up to the next heading or the end of the file.
+  // A heading such as `### GW_CLUSTER`, and the text up to the next heading or the end of the file.
   const section = new RegExp(`^#{2,} \`?(${namePattern})\`?\\n([^]*?)(?=^#{2,} |(?![^]))`, "gm");
   // A table row whose first cell is the name, in backticks.
   const row = new RegExp(`^\\| \`(${namePattern})\` \\|(.*)\\|$`, "gm");
