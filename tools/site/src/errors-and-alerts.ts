@@ -19,7 +19,7 @@ interface Entry {
 }
 
 const FIRST_STEPS = `In a cluster, first run \`gatewright status\`, and read [the log](operations.md#logs).
-If the webhooks block urgent work, [remove them](deploying.md#disabling-the-webhooks-in-an-emergency).`;
+If the webhooks block urgent work, [remove them](uninstalling.md#disabling-the-webhooks-in-an-emergency).`;
 
 /** Errors of a running server that can block requests. */
 const BLOCKING_ERRORS = /^GW_PLUGIN_(?:ERROR|TIMEOUT)$/;
