@@ -16,7 +16,7 @@ function getAnchors(text: string): string[] {
   );
 }
 
-describe("the links in Markdown files", () => {
+describe("the links in the documentation", () => {
   it("point to existing files and headings", () => {
     // The links in the templates are correct in a new project. The reports in interfaces/ are code.
     const pages = listSourceFiles().filter((page) => page.endsWith(".md") && !/\/templates\/|^interfaces\//.test(page));
@@ -29,6 +29,25 @@ describe("the links in Markdown files", () => {
           return anchor && !getAnchors(readFileSync(target, "utf8")).includes(anchor);
         })
         .map(([text]) => `${page}: ${text}`),
+    );
+    expect(broken).to.deep.equal([]);
+  });
+
+  it("point to existing pages and headings in messages and comments, too", () => {
+    const sources = listSourceFiles().filter(
+      (file) => /\.(tsx?|js|yaml|json)$/.test(file) && !/\.test\.|^test\//.test(file),
+    );
+    const references = sources.flatMap((file) =>
+      // Skip the docs of other projects, such as `fulcio/docs/oid-info.md`. A page of the site ends with `.html`.
+      [
+        ...readFileSync(file, "utf8").matchAll(
+          /(?<=[^\w/]|\.\.\/|main\/|gatewright\/)(docs\/[\w/-]+)\.(?:md|html)(?:#([\w-]+))?/g,
+        ),
+      ].map(([, path, anchor]) => ({ file, page: `${path}.md`, anchor })),
+    );
+    expect(references.map(({ page }) => page)).to.include("docs/uninstalling.md");
+    const broken = references.filter(
+      ({ page, anchor }) => !existsSync(page) || (anchor && !getAnchors(readFileSync(page, "utf8")).includes(anchor)),
     );
     expect(broken).to.deep.equal([]);
   });

@@ -26,7 +26,7 @@ const createSuite = (allowed: object, denied: object): PluginSuite => ({
 
 /** The suites of the plugins whose page shows no test, by name. */
 const SUITES: Readonly<Record<string, PluginSuite>> = {
-  "team-label": createSuite(deployment({ team: "shop" }), deployment()),
+  labels: createSuite(deployment({ team: "shop", tier: "gold" }), deployment({ tier: "gold" })),
   "owner-label": createSuite(deployment({ owner: "alice" }), deployment()),
   "no-host-network": createSuite(pod({}), pod({ hostNetwork: true })),
   "pod-rules": createSuite(

@@ -76,14 +76,14 @@ describe("docs/operations.md", () => {
     }
   });
 
-  it("has commands that find denied requests and slow plugins in the log", async () => {
+  it("has commands that find mutations, denials and slow plugins in the log", async () => {
     // pino adds a timestamp to each line, which the test's logger doesn't.
-    const lines = (await captureDenialLog()).map((line) => JSON.stringify({ time: "now", ...line }));
+    const lines = (await captureLog()).map((line) => JSON.stringify({ time: "now", ...line }));
     const filters = [...page.matchAll(/jq -rR '(.*)'/g)].map(([, filter = ""]) => filter);
     const outputs = filters.map((filter) => jq.raw(lines.join("\n"), filter, ["-rR"]));
-    // The page's first command finds denials, and its second one finds slow plugins.
-    const [denied, slow] = (await Promise.all(outputs)).map((output) => output.trimEnd().split("\t"));
-    expect(denied?.slice(0, 6)).to.deep.equal(["now", "alice", "CREATE", "v1/pods", "shop", "web"]);
+    const [changed, denied, slow] = (await Promise.all(outputs)).map((output) => output.trimEnd().split("\t"));
+    expect(changed).to.deep.equal(["now", "v1/pods", "web", "", "run-as-nonroot", "add /spec/securityContext"]);
+    expect(denied?.slice(0, 6)).to.deep.equal(["now", "alice", "CREATE", "v1/pods", "web", "run-as-nonroot"]);
     // The last column is the reason for the denial.
     expect(denied?.[6]).to.include("root");
     // The fourth column is the duration in milliseconds. It varies, so it's checked separately.
@@ -92,8 +92,8 @@ describe("docs/operations.md", () => {
   });
 });
 
-/** Returns the log of a server that denies a Pod, in the format of the logger pino. One plugin is slow. */
-async function captureDenialLog(): Promise<readonly object[]> {
+/** Returns the log of a server that changes one Pod and denies another, in the format of the logger pino. One plugin is slow. */
+async function captureLog(): Promise<readonly object[]> {
   const lines: object[] = [];
   const logger = (bound: object): Logger => {
     const write = (...line: [object, string] | [string]) => {
@@ -130,13 +130,12 @@ async function captureDenialLog(): Promise<readonly object[]> {
       namespace: "shop",
       operation: "CREATE",
       dryRun: false,
-      object: pod,
       userInfo: { username: "alice" },
     },
   };
-  try {
-    await new Promise<void>((resolve, reject) => {
-      const call = request(`${server.url}/validate/pods.example.com`, {
+  const send = (phase: string, object: object) =>
+    new Promise<void>((resolve, reject) => {
+      const call = request(`${server.url}/${phase}/pods.example.com`, {
         method: "POST",
         headers: { "content-type": "application/json" },
         agent: false,
@@ -144,8 +143,11 @@ async function captureDenialLog(): Promise<readonly object[]> {
       });
       call.on("error", reject);
       call.on("response", (response) => void readText(response).then(() => resolve(), reject));
-      call.end(JSON.stringify(review));
+      call.end(JSON.stringify({ ...review, request: { ...review.request, object } }));
     });
+  try {
+    await send("mutate", { ...pod, spec: { containers: pod.spec.containers } });
+    await send("validate", pod);
   } finally {
     await server.close();
   }

@@ -52,7 +52,7 @@ export const serverSchemas = {
     enum: ["debug", "info", "warn", "error", "silent"],
     default: "info",
     description:
-      "Log level. info logs denials and errors; debug also logs mutations and allowed requests. " +
+      "Log level. info logs mutations, denials and errors; debug also logs allowed requests. " +
       "Logs go to standard output as JSON, or as text in a terminal.",
   },
   tls: {

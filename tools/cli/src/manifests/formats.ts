@@ -19,7 +19,7 @@ const KUBECTL_NOTE = `For a first installation, save this as webhook.yaml. If an
   existing=$(kubectl get -f webhook.yaml --ignore-not-found --no-headers --show-kind -L app.kubernetes.io/name) &&
   ! printf %s "$existing" | grep -v '^namespace/.* gatewright$' &&
   kubectl apply --server-side --force-conflicts -f webhook.yaml
-To upgrade, run only the last line. To uninstall, follow docs/deploying.md#5-uninstall, which keeps the namespace.`;
+To upgrade, run only the last line. To uninstall, follow docs/uninstalling.md, which keeps the namespace.`;
 
 /**
  * Returns instructions for creating the namespace if a format leaves it out, because it may be somebody else's. That's

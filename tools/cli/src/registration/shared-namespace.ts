@@ -20,7 +20,7 @@ export async function findSharedNamespaceWarning(
     : "";
   return (
     `namespace ${settings.namespace} has other Pods, such as ${pod}. By default, the webhooks don't review it.` +
-    `${deletionWarning}\nTo move the server, uninstall it first, keeping the Namespace (see docs/deploying.md), and ` +
+    `${deletionWarning}\nTo move the server, uninstall it first, keeping the Namespace (see docs/uninstalling.md), and ` +
     "then install it in a dedicated namespace"
   );
 }

@@ -8,7 +8,7 @@
 #   existing=$(kubectl get -f webhook.yaml --ignore-not-found --no-headers --show-kind -L app.kubernetes.io/name) &&
 #   ! printf %s "$existing" | grep -v '^namespace/.* gatewright$' &&
 #   kubectl apply --server-side --force-conflicts -f webhook.yaml
-# To upgrade, run only the last line. To uninstall, follow docs/deploying.md#5-uninstall, which keeps the namespace.
+# To upgrade, run only the last line. To uninstall, follow docs/uninstalling.md, which keeps the namespace.
 #
 # Intercepted requests (with failurePolicy Fail, a webhook rejects them while the server is down):
 #   mutating webhook pods.example.com, failurePolicy Fail, 10 s: run-as-nonroot
