@@ -1,3 +1,4 @@
+import { text as readText } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { ClusterError } from "@gatewright/core";
 import type { Dispatcher } from "undici";
@@ -5,7 +6,6 @@ import type { ConnectionPools, RequestClass } from "./connection-pools.ts";
 import type { CredentialProvider, Credentials } from "./credentials.ts";
 import { toClusterError, toUnreachableError } from "./errors.ts";
 import { parseObjects } from "./parse-objects.ts";
-import { readText } from "./response-body.ts";
 import { abortable, type Deadline } from "./timeouts.ts";
 
 /** An HTTP request to the API server, without credentials. */

@@ -12,22 +12,24 @@ export interface GoField {
 
 /** Returns a function that reads a schema's fields from the Go source of this Kubernetes version. Needs `go`. */
 export function createGoLookup(gitVersion: string): (schemaName: string) => Map<string, GoField> {
-  const downloadModule = memoize((name) => {
+  const moduleFolders = new Map<string, string>();
+  const packageSources = new Map<string, string>();
+  const downloadModule = (name: string) => {
     // The modules of Kubernetes v1.x.y are published as v0.x.y.
     const module = `k8s.io/${name}@${gitVersion.replace(/^v1/, "v0")}`;
     const json = execFileSync("go", ["mod", "download", "-json", module], { cwd: tmpdir(), encoding: "utf8" });
     return (JSON.parse(json) as { Dir: string }).Dir;
-  });
-  const readPackage = memoize((packageName) => {
+  };
+  const readPackage = (packageName: string) => {
     const [module = "", ...path] = packageName.split(".");
-    const folder = join(downloadModule(module), ...path);
+    const folder = join(moduleFolders.getOrInsertComputed(module, downloadModule), ...path);
     const files = readdirSync(folder).filter((file) => file.endsWith(".go") && !/generated|_test/.test(file));
     return files.map((file) => readFileSync(join(folder, file), "utf8")).join("\n");
-  });
+  };
   return (schemaName) => {
     // Splits `io.k8s.api.core.v1.Pod` into the package `api.core.v1` and the type `Pod`.
     const [, packageName = "", type = ""] = /^io\.k8s\.(.+)\.(\w+)$/.exec(schemaName) ?? [];
-    return new Map(listFields(readPackage(packageName), type));
+    return new Map(listFields(packageSources.getOrInsertComputed(packageName, readPackage), type));
   };
 }
 
@@ -41,12 +43,4 @@ function listFields(source: string, type: string): [string, GoField][] {
     // A field without a JSON name is an embedded struct, so inline its fields.
     return name === "" ? listFields(source, goType) : [[name, { isPointer: goType.startsWith("*"), options }]];
   });
-}
-
-function memoize(read: (name: string) => string): (name: string) => string {
-  const results = new Map<string, string>();
-  return (name) => {
-    if (!results.has(name)) results.set(name, read(name));
-    return results.get(name) as string;
-  };
 }

@@ -1,4 +1,4 @@
-import { readdir, stat } from "node:fs/promises";
+import { opendir, stat } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { shellQuote } from "@gatewright/core/diagnostics";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
@@ -116,15 +116,11 @@ function createTestCheck(cwd: string, files: readonly string[]): (file: string) 
 
 /**
  * Lists everything but folders, recursively. Like kubectl and git, doesn't follow links to folders, which can be
- * circular. The `recursive` option of `readdir` would follow them on Node.js 26.
+ * circular. `readdir` would follow them, and `glob` would hide that a folder is unreadable.
  */
 async function listFiles(folder: string): Promise<string[]> {
-  const entries = await readdir(folder, { withFileTypes: true });
-  const lists = entries.map(async (entry) => {
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? listFiles(path) : [path];
-  });
-  return (await Promise.all(lists)).flat();
+  const entries = await Array.fromAsync(await opendir(folder, { recursive: true }));
+  return entries.filter((entry) => !entry.isDirectory()).map(({ parentPath, name }) => join(parentPath, name));
 }
 
 /** Returns one note that names the first path and counts the others, or no note if there are no paths. */
