@@ -2,10 +2,12 @@
  * Packs every package as for a registry: `npm run pack:packages -- [FOLDER]`.
  * Publish pnpm's tarballs as they are. Repacking one with `tar` adds directory entries, which npm rejects.
  */
+
 import { execFileSync } from "node:child_process";
 import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { parseArgs } from "node:util";
 
 /** The fields of a package.json that the scripts read. */
 export interface Manifest {
@@ -99,4 +101,7 @@ function linkToRepository(folder: string, { version, homepage = "" }: Manifest):
   }
 }
 
-if (import.meta.main) console.log(packPackages(process.argv[2] ?? ".cache/tarballs").join("\n"));
+if (import.meta.main) {
+  const [folder = ".cache/tarballs"] = parseArgs({ allowPositionals: true }).positionals;
+  console.log(packPackages(folder).join("\n"));
+}

@@ -2,9 +2,11 @@
  * Builds the container image's `/app` directory: `node tools/image/build.ts FOLDER`.
  * The packages must be built, and the folder must be empty or missing.
  */
+
 import { execFileSync } from "node:child_process";
 import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
 import { transform } from "esbuild";
 
 const LICENSE_FILE = /^(?:(?:un)?licen[cs]e|copying|copyright|notice|authors|patents|third[-_]?party)/i;
@@ -53,7 +55,7 @@ async function minify(folder: string): Promise<void> {
   }
 }
 
-const [folder] = process.argv.slice(2);
+const [folder] = parseArgs({ allowPositionals: true }).positionals;
 if (folder === undefined) throw new Error("Usage: node tools/image/build.ts FOLDER");
 const modules = resolve(folder, "node_modules");
 install(resolve(folder));
