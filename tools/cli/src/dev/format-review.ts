@@ -1,7 +1,7 @@
 import { styleText } from "node:util";
 import { formatDenial } from "@gatewright/core/review";
 import type { RecordedReview } from "@gatewright/inspector";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine } from "../terminal/escape.ts";
 
 const SYMBOLS = {
   allowed: { text: "✓", colour: "green" },

@@ -1,4 +1,6 @@
-import { oneLine, type Paint, wrap } from "../terminal/output.ts";
+import { type Paint } from "../terminal/colors.ts";
+import { oneLine } from "../terminal/escape.ts";
+import { wrap } from "../terminal/wrap.ts";
 import { type Finding, joinExamples, type Location, type Severity, severities } from "./finding.ts";
 import type { OutageRow } from "./outage/outage-report.ts";
 import type { Inspection } from "./run-checks.ts";

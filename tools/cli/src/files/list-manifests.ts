@@ -2,7 +2,7 @@ import { opendir, stat } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { shellQuote } from "@gatewright/core/diagnostics";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine } from "../terminal/escape.ts";
 import { KUSTOMIZATION, readKustomization } from "./kustomization-file.ts";
 import { describeFileError } from "./read-regular-file.ts";
 

@@ -2,7 +2,7 @@ import type { LabelSelector, MatchCondition, PolicyRule, Rule, ServerDescription
 import { isCustomGroup } from "@gatewright/core/k8s";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { listObjectLabels, OBJECT_LABELS_CONDITION } from "@gatewright/simulator";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine } from "../terminal/escape.ts";
 import type { Installation, Permission } from "./installation.ts";
 
 /** The settings by which a webhook selects requests. */

@@ -10,7 +10,7 @@ import { asString, getPath } from "@gatewright/simulator/unstructured";
 import { NoManifestsError } from "../files/list-manifests.ts";
 import type { Manifest, Manifests, ReadOptions } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine } from "../terminal/escape.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkOutMergeBase } from "./git-checkout.ts";
 import { type Deployed, resolveDeployments } from "./gitops.ts";

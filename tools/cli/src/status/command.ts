@@ -9,8 +9,9 @@ import {
 } from "../arguments/cluster.ts";
 import { addExamples } from "../arguments/program.ts";
 import { readServerNames, type ServerNames } from "../arguments/server-names.ts";
+import { createColors } from "../terminal/colors.ts";
 import { exitCodes, exitWith } from "../terminal/errors.ts";
-import { createColors, type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
+import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 interface StatusOptions extends ServerSelection {

@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { createColors, writeOutput } from "./output.ts";
+import { createColors } from "./colors.ts";
+import { writeOutput } from "./output.ts";
 
 describe("writeOutput(terminal, format, data, render)", () => {
   it("aligns the columns of a table, even with coloured cells", async () => {

@@ -1,7 +1,7 @@
 import { format, inspect } from "node:util";
 import type { Logger } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
-import { oneLine } from "./output.ts";
+import { oneLine } from "./escape.ts";
 import { CLEAR_LINE } from "./progress.ts";
 import type { Terminal } from "./terminal.ts";
 

@@ -1,7 +1,7 @@
 import { formatError, getExitCode } from "@gatewright/server/program";
 import { CommanderError } from "commander";
 import { type ExitCode, exitCodes } from "./errors.ts";
-import { oneLine } from "./output.ts";
+import { oneLine } from "./escape.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Prints an error on standard error, and returns the exit code for it. */

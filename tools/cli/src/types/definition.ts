@@ -1,6 +1,6 @@
 import { asObject, getPath } from "@gatewright/simulator/unstructured";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine } from "../terminal/escape.ts";
 import type { Schema } from "./schema.ts";
 
 /** The parts of a CustomResourceDefinition that determine its types. */

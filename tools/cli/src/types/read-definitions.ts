@@ -4,7 +4,7 @@ import { getPath } from "@gatewright/simulator/unstructured";
 import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import { readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { oneLine } from "../terminal/output.ts";
+import { oneLine } from "../terminal/escape.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { type Definition, DOMAIN_NAME, parseDefinition } from "./definition.ts";
 

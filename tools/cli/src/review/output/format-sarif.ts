@@ -1,6 +1,6 @@
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { readVersion } from "../../arguments/version.ts";
-import { formatJson } from "../../terminal/output.ts";
+import { formatJson } from "../../terminal/escape.ts";
 import { listProblems } from "./list-problems.ts";
 
 /** Formats a review report as a SARIF 2.1.0 log, with a SARIF rule for each plugin. */

@@ -1,5 +1,6 @@
 import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
-import { oneLine, type Paint, type Style } from "../../terminal/output.ts";
+import { type Paint, type Style } from "../../terminal/colors.ts";
+import { oneLine } from "../../terminal/escape.ts";
 import { formatName } from "./list-problems.ts";
 
 const MARKS: Readonly<Record<ReviewMessage["kind"], readonly [mark: string, style: Style]>> = {
