@@ -56,7 +56,6 @@ describe("the supported Node.js versions", () => {
       "packages/core/src/runtime/node-version.ts",
       "packages/plugin-namespace-tenancy/src/command/main.ts",
       "scripts/check-node.js",
-      "tools/create-gatewright/src/run-create.ts",
     ]) {
       expect(readFileSync(file, "utf8").includes(condition), `${file} checks ${condition}`).to.equal(true);
     }

@@ -1,3 +1,5 @@
+import { getPlural } from "@gatewright/core/k8s";
+
 /** A Kubernetes resource, with the names that webhook rules and manifests need. */
 export interface Resource {
   /** `""` is the core group. */
@@ -99,16 +101,4 @@ export function parseResource(text: string): Omit<Resource, "kind"> & { readonly
   );
   const hint = suggestion === undefined ? "use a name such as apps/v1/deployments or v1/pods" : `write ${suggestion}`;
   throw new Error(`"${text}" is not a resource: ${hint}`);
-}
-
-/**
- * Returns the usual plural of a kind, such as `networkpolicies` for `NetworkPolicy`. Source:
- * `UnsafeGuessKindToResource` in apimachinery (pkg/api/meta/restmapper.go)
- */
-export function getPlural(kind: string): string {
-  const singular = kind.toLowerCase();
-  if (singular.endsWith("endpoints")) return singular;
-  if (/(?:s|x|ch|sh)$/.test(singular)) return `${singular}es`;
-  if (/[^aeiou]y$/.test(singular)) return `${singular.slice(0, -1)}ies`;
-  return `${singular}s`;
 }

@@ -1,6 +1,6 @@
 import { normalize } from "node:path";
 import { parseArgs } from "node:util";
-import { shellQuote } from "@gatewright/core/diagnostics";
+import { assertSupportedNode, shellQuote } from "@gatewright/core/diagnostics";
 import {
   assertEmptyFolder,
   createProject,
@@ -207,14 +207,4 @@ function parseOptions(args: string[]) {
     const [reason] = (error as Error).message.split(". ");
     throw new Error(`${reason}\nTo see all options, run: ${COMMAND} --help`, { cause: error });
   }
-}
-
-/**
- * Throws an error if the installed Node is too old for the new project. Without this check, the project would fail
- * later with an unclear error.
- */
-function assertSupportedNode(): void {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  if (major > 26 || (major === 26 && minor >= 15)) return;
-  throw new Error(`Node ${process.versions.node} is too old: Gatewright needs 26.15 or newer`);
 }
