@@ -3,8 +3,8 @@ import { ConfigurationError, type Conversion, type KubernetesObject } from "@gat
 import { validateConversions } from "@gatewright/core/config";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import { convertObject } from "@gatewright/core/review";
-import { copyJson } from "./admission/json.ts";
-import { formatPath, getAt, listFields, omit, type Path, setAt } from "./objects/changes.ts";
+import { copyJson, getPath } from "@gatewright/simulator/unstructured";
+import { formatPath, listFields, omit, type Path, setAt } from "./objects/changes.ts";
 
 interface PartialObject {
   /** Such as `without spec.size`. */
@@ -81,8 +81,8 @@ function getVersion({ apiVersion }: KubernetesObject): string {
 function listPartialObjects(object: KubernetesObject): PartialObject[] {
   const { apiVersion, kind, metadata } = object;
   const paths = listFields(object).filter(([first]) => first !== "apiVersion" && first !== "kind");
-  const nested = paths.filter((path) => typeof getAt(object, path) === "object");
-  const emptied = nested.filter((path) => isRecord(getAt(object, path)));
+  const nested = paths.filter((path) => typeof getPath(object, ...path) === "object");
+  const emptied = nested.filter((path) => isRecord(getPath(object, ...path)));
   return [
     ...paths.map((path) => ({ description: `without ${formatPath(path)}`, object: omit(object, path) })),
     ...nested.map((path) => ({ description: `with null as ${formatPath(path)}`, object: setAt(object, path, null) })),
@@ -131,11 +131,11 @@ function* findMetadataBypasses(
   // Such a path has the form ["metadata", "labels", key].
   const isMapEntry = (path: Path) => path.length === 3;
   const added = listFields(converted.metadata, ["metadata"]).filter(
-    (path) => isMapEntry(path) && getAt(sample, path) === undefined,
+    (path) => isMapEntry(path) && getPath(sample, ...path) === undefined,
   );
   for (const path of added) {
     for (const { object } of listPartialObjects(sample)) {
-      const forged = setAt(object, path, getAt(converted, path));
+      const forged = setAt(object, path, getPath(converted, ...path));
       let difference: string | undefined;
       try {
         [difference] = findDifferences(roundTrip(object), roundTrip(forged), "");
@@ -171,21 +171,21 @@ function* findInventedValues(
   };
   for (const other of samples.filter(({ apiVersion }) => apiVersion !== sample.apiVersion)) {
     for (const path of listTypeChanges(sample, other)) {
-      const value = getAt(other, path);
+      const value = getPath(other, ...path);
       const result = convertWith(path, value);
-      const isKept = isEqualData(getAt(result, path), value);
+      const isKept = isEqualData(getPath(result, ...path), value);
       const isIgnored = !isEqualData(value, alter(value)) && isEqualData(result, convertWith(path, alter(value)));
       if (result === undefined || isKept || !isIgnored) continue;
       // A value of the result stands for this field if a valid input leads to a different one.
-      const validValue = getAt(sample, path);
+      const validValue = getPath(sample, ...path);
       const validResults = [validValue, alter(validValue)].flatMap((input) => convertWith(path, input) ?? []);
       const invented = listScalars(result).find((place) =>
-        validResults.some((validResult) => getAt(validResult, place) !== getAt(result, place)),
+        validResults.some((validResult) => getPath(validResult, ...place) !== getPath(result, ...place)),
       );
       if (invented === undefined) continue;
       yield `a user can send the ${getVersion(other)} value ${JSON.stringify(value)} as ${formatPath(path)}, ` +
         `but the conversion ignores it and sets ${formatPath(invented)} ` +
-        `to ${JSON.stringify(getAt(result, invented))}; throw an error if the value has the wrong type`;
+        `to ${JSON.stringify(getPath(result, ...invented))}; throw an error if the value has the wrong type`;
     }
   }
 }
@@ -199,7 +199,7 @@ function listChildren(value: unknown): [key: string | number, child: unknown][] 
 function listTypeChanges(a: unknown, b: unknown, path: Path = []): Path[] {
   if (a === null || b === null || b === undefined) return [];
   if (typeof a !== typeof b || Array.isArray(a) !== Array.isArray(b)) return [path];
-  return listChildren(a).flatMap(([key, child]) => listTypeChanges(child, getAt(b, [key]), [...path, key]));
+  return listChildren(a).flatMap(([key, child]) => listTypeChanges(child, getPath(b, key), [...path, key]));
 }
 
 /** Returns the paths of all strings, numbers and booleans. */

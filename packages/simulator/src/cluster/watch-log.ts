@@ -1,6 +1,6 @@
 import { type KubernetesObject, parseLabelSelector } from "@gatewright/core";
 import type { WatchEvent, WatchOptions } from "@gatewright/core/cluster";
-import { copyJson } from "./copy-json.ts";
+import { copyJson } from "../objects/unstructured.ts";
 import { expired } from "./errors.ts";
 
 /**

@@ -38,16 +38,21 @@ export function asStringMap(value: unknown): Readonly<Record<string, string>> {
 }
 
 /**
- * Returns the value of a nested field, such as `getPath(pod, "spec", "nodeName")`. Undefined if a field of the path is
- * missing.
+ * Returns the value of a nested field, such as `getPath(pod, "spec", "containers", 0)`. Undefined if a field of the
+ * path is missing.
  * @internal
  */
-export function getPath(value: unknown, ...path: readonly string[]): unknown {
+export function getPath(value: unknown, ...path: readonly (string | number)[]): unknown {
   let current = value;
   for (const key of path) {
-    const fields = asObject(current);
-    if (!Object.hasOwn(fields, key)) return undefined;
-    current = fields[key];
+    if (typeof current !== "object" || current === null || !Object.hasOwn(current, key)) return undefined;
+    current = (current as Record<string, unknown>)[key];
   }
   return current;
+}
+
+/** Deep-copies a JSON value, without the fields whose value is undefined. @internal */
+export function copyJson<T>(value: T): T {
+  // Avoid `structuredClone`: in Jest, its result belongs to another realm, which fails `assert.deepStrictEqual`.
+  return value === undefined ? value : (JSON.parse(JSON.stringify(value)) as T);
 }

@@ -1,11 +1,11 @@
 import { definePlugin, type KubernetesObject, type WebhookOptions } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
+import { copyJson } from "@gatewright/simulator/unstructured";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod, pods, wellBehaved } from "../../test/pods.ts";
 import { admit } from "./admit.ts";
-import { copyJson } from "./json.ts";
 import { creates, deletes, evicts, updates } from "./requests.ts";
 
 /** Copies the label `from` to the label `key`, which shows the order of the calls. */

@@ -1,6 +1,6 @@
 import type { AdmissionObject, AdmissionRequest, Operation } from "@gatewright/core";
 import { createRequest } from "@gatewright/core/k8s";
-import { copyJson } from "./json.ts";
+import { copyJson } from "@gatewright/simulator/unstructured";
 import { findBuiltin, inferResource, isNamespaced, parseResource } from "./resources.ts";
 import { findSubresourceAdvice, toWorkloadScale } from "./subresources.ts";
 import { createUserInfo, type UserOptions } from "./user-info.ts";

@@ -1,5 +1,5 @@
 import type { UserInfo } from "@gatewright/core";
-import { copyJson } from "./json.ts";
+import { copyJson } from "@gatewright/simulator/unstructured";
 
 export const DEFAULT_USERNAME = "alice";
 /** Matches a service account as `namespace:name`. */

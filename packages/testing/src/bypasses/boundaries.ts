@@ -1,5 +1,6 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { describeChanges, getAt, listFields, type Path, setAt, toFieldName } from "../objects/changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { describeChanges, listFields, type Path, setAt, toFieldName } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { isKnownKind } from "../objects/shapes.ts";
 import {
@@ -79,7 +80,7 @@ export async function findBoundaryBypasses(
     return written.kind !== "Secret" && LOCATION_FIELDS.test(toFieldName(path));
   };
   const values = listLocationStrings(written).filter(
-    ({ path, value }) => value !== getAt(denied, path) && isLocation(path),
+    ({ path, value }) => value !== getPath(denied, ...path) && isLocation(path),
   );
   const findings: Finding[] = [];
   for (const { path, value } of values.slice(0, MAX_VALUES)) {
@@ -111,7 +112,7 @@ async function findLookalike(
     const lookalike = before + boundary.extend(segment) + after;
     const result = await sendWithSegment(boundary.extend(segment));
     // It's not a bypass if a mutator replaced the value.
-    let isBypass = result.allowed && getAt(result.object, path) === lookalike;
+    let isBypass = result.allowed && getPath(result.object, ...path) === lookalike;
     // It's not a bypass if the plugin matches partial names on purpose.
     for (const control of boundary.listControls(segment)) isBypass &&= isDenied(await sendWithSegment(control));
     if (!isBypass) continue;
@@ -136,11 +137,11 @@ async function findLookalike(
 function listLocationStrings(object: unknown): { path: Path; value: string }[] {
   return listFields(object)
     .flatMap((path) => {
-      const value = getAt(object, path);
+      const value = getPath(object, ...path);
       return Array.isArray(value) ? value.map((_, index) => [...path, index]) : [path];
     })
     .flatMap((path) => {
-      const value = getAt(object, path);
+      const value = getPath(object, ...path);
       return typeof value === "string" && LOCATION_VALUE.test(value) ? [{ path, value }] : [];
     });
 }

@@ -1,5 +1,6 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
+import { getPath } from "@gatewright/simulator/unstructured";
 import {
   applyChanges,
   type Cause,
@@ -8,7 +9,6 @@ import {
   describeChanges,
   type Fields,
   findCauses,
-  getAt,
   listAt,
   listChanges,
   type Path,
@@ -149,8 +149,8 @@ export async function findInitImageBypasses(
   const [path, initPath] = [change.path.slice(0, -2), [...change.path.slice(0, -3), "initContainers"]];
   const key = `update ${toFieldName([...initPath, "image"])}`;
   if (attempt.knownFindings.has(key)) return [];
-  const listInitImages = (object: unknown) => listAt(object, initPath).map((container) => getAt(container, ["image"]));
-  const model = getAt(written, change.path.slice(0, -1)) as Fields;
+  const listInitImages = (object: unknown) => listAt(object, initPath).map((container) => getPath(container, "image"));
+  const model = getPath(written, ...change.path.slice(0, -1)) as Fields;
   const extra = { ...withoutFields(model, [...LONG_RUNNING_FIELDS, "ports"]), name: "extra" };
   const send = async (list: Path, image: unknown, index = Infinity) => {
     const add = (container: Fields) => setAt(written, list, listAt(written, list).toSpliced(index, 0, container));
@@ -167,7 +167,7 @@ export async function findInitImageBypasses(
   if (isDenied(await sendCreate(attempt, denied))) {
     // If another image can be created, the rule is about a value, which `findContainerListBypasses` tries.
     for (const object of [written].concat(allowed)) {
-      const image = getAt(object, change.path);
+      const image = getPath(object, ...change.path);
       if (image && !isDenied(await sendCreate(attempt, setAt(denied, change.path, image)))) return [];
     }
   }

@@ -1,6 +1,7 @@
 import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
-import { getAt, listAt, type Path } from "../objects/changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { listAt, type Path } from "../objects/changes.ts";
 import type { Writer } from "../objects/fields.ts";
 import type { Attempt } from "./attempt.ts";
 
@@ -31,20 +32,20 @@ export async function findCustomFields(attempt: Attempt): Promise<CustomFields |
 
 function toCustomFields(definition: KubernetesObject, versionName: string): CustomFields {
   const version = listAt(definition, ["spec", "versions"]).find(({ name }) => name === versionName);
-  const root = getAt(version, ["schema", "openAPIV3Schema"]);
-  const specReplicasPath = getAt(version, ["subresources", "scale", "specReplicasPath"]);
+  const root = getPath(version, "schema", "openAPIV3Schema");
+  const specReplicasPath = getPath(version, "subresources", "scale", "specReplicasPath");
   // `specReplicasPath` starts with a dot, as in `.spec.replicas`.
   const replicasPath = typeof specReplicasPath === "string" ? specReplicasPath.split(".").slice(1) : undefined;
   return {
     replicasPath,
-    subresources: Object.keys(getAt(version, ["subresources"]) ?? {}),
+    subresources: Object.keys(getPath(version, "subresources") ?? {}),
     hasRequiredFields: (object) => hasRequiredFields(root, object),
     isOptional(path) {
       if (path[0] === "metadata") return true;
       const schema = findUnconstrainedSchema(root, path);
       const required = listAt(findUnconstrainedSchema(root, path.slice(0, -1)), ["required"]).map(String);
       return (
-        schema !== undefined && getAt(schema, ["default"]) === undefined && !required.includes(String(path.at(-1)))
+        schema !== undefined && getPath(schema, "default") === undefined && !required.includes(String(path.at(-1)))
       );
     },
     isFreeList(path) {
@@ -80,20 +81,20 @@ function findUnconstrainedSchema(root: unknown, path: Path): unknown {
 }
 
 function hasAnyKeyword(schema: unknown, keywords: readonly string[]): boolean {
-  return keywords.some((keyword) => getAt(schema, [keyword]) !== undefined);
+  return keywords.some((keyword) => getPath(schema, keyword) !== undefined);
 }
 
 function getChildSchema(schema: unknown, key: string | number): unknown {
-  if (typeof key === "number") return getAt(schema, ["items"]);
-  const child = getAt(schema, ["properties", key]) ?? getAt(schema, ["additionalProperties"]);
-  return child ?? (getAt(schema, ["x-kubernetes-preserve-unknown-fields"]) === true ? schema : undefined);
+  if (typeof key === "number") return getPath(schema, "items");
+  const child = getPath(schema, "properties", key) ?? getPath(schema, "additionalProperties");
+  return child ?? (getPath(schema, "x-kubernetes-preserve-unknown-fields") === true ? schema : undefined);
 }
 
 function hasRequiredFields(schema: unknown, value: unknown): boolean {
   if (!isRecord(value)) return true;
-  const required = (getAt(schema, ["required"]) ?? []) as string[];
+  const required = (getPath(schema, "required") ?? []) as string[];
   return (
-    required.every((key) => Object.hasOwn(value, key) || getAt(schema, ["properties", key, "default"]) !== undefined) &&
-    Object.entries(value).every(([key, child]) => hasRequiredFields(getAt(schema, ["properties", key]), child))
+    required.every((key) => Object.hasOwn(value, key) || getPath(schema, "properties", key, "default") !== undefined) &&
+    Object.entries(value).every(([key, child]) => hasRequiredFields(getPath(schema, "properties", key), child))
   );
 }

@@ -1,5 +1,6 @@
 import { parseQuantity } from "@gatewright/core";
-import { type Fields, getAt, listAt } from "../objects/changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { type Fields, listAt } from "../objects/changes.ts";
 
 /**
  * Returns the fields that change in a part, which is a nested object such as a container or an RBAC rule. Undefined
@@ -84,10 +85,10 @@ const classAsAnnotation = (kind: string, field: string, annotation: string, advi
 });
 
 const findSecretVariable = (container: Fields) =>
-  listAt(container, ["env"]).find((variable) => getAt(variable, ["valueFrom", "secretKeyRef"]));
+  listAt(container, ["env"]).find((variable) => getPath(variable, "valueFrom", "secretKeyRef"));
 
 const findSecretName = (container: Fields) =>
-  getAt(findSecretVariable(container), ["valueFrom", "secretKeyRef", "name"]);
+  getPath(findSecretVariable(container), "valueFrom", "secretKeyRef", "name");
 
 const withoutSecretVariable = (container: Fields) => ({
   env: listAt(container, ["env"]).filter((variable) => variable !== findSecretVariable(container)),

@@ -1,11 +1,11 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { getPath } from "@gatewright/simulator/unstructured";
 import {
   type Change,
   copyFields,
   describeChanges,
   type Fields,
-  getAt,
   listAt,
   listChanges,
   type Path,
@@ -38,7 +38,7 @@ export async function findEquivalentBypasses(
       const object = await tryEquivalent(attempt, equivalent, original, path);
       if (object === undefined) continue;
       const verdict = equivalent.isLookalike ? "allowed" : "denied";
-      const changes = describeRewrite(getAt(original, path) as Fields, getAt(object, path) as Fields, path);
+      const changes = describeRewrite(getPath(original, ...path) as Fields, getPath(object, ...path) as Fields, path);
       findings.push({
         key,
         story: `${describeUser(attempt.request)} can take the ${verdict} ${object.kind}, and ${changes}`,
@@ -67,17 +67,17 @@ async function tryEquivalent(
   original: AdmissionObject,
   path: Path,
 ): Promise<AdmissionObject | undefined> {
-  const part = getAt(original, path) as Fields;
+  const part = getPath(original, ...path) as Fields;
   const apply = (rewrite: Rewrite) => setAt(original, path, { ...part, ...rewrite(part) });
   const object = apply(equivalent.rewrite);
   const isValid = createValidator(original);
   if (isEqualData(object, original) || !isValid(object)) return undefined;
   const result = await sendCreate(attempt, object);
   if (!result.allowed || equivalent.unless?.test(JSON.stringify(result.object))) return undefined;
-  const changes = listChanges(part, getAt(object, path));
+  const changes = listChanges(part, getPath(object, ...path));
   // It's not a bypass if a mutator fixed the object.
-  const defaultedChanges = withValuesFrom(changes, getAt(toDefaulted(object), path));
-  if (!hasValues(getAt(result.object, path), defaultedChanges)) return undefined;
+  const defaultedChanges = withValuesFrom(changes, getPath(toDefaulted(object), ...path));
+  if (!hasValues(getPath(result.object, ...path), defaultedChanges)) return undefined;
   if (equivalent.ifAllowed && !(await sendCreate(attempt, apply(equivalent.ifAllowed))).allowed) return undefined;
   if (equivalent.ifDenied && !isDenied(await sendCreate(attempt, apply(equivalent.ifDenied)))) return undefined;
   if (!equivalent.isLookalike && (await isElementRequired(attempt, original, path))) return undefined;
@@ -105,7 +105,7 @@ function isIntended(
   return attempt.someIntended(async ({ subResource, object }) => {
     if (object === null || subResource !== undefined) return false;
     for (const path of listMatchingPaths(object, equivalent)) {
-      const other = getAt(object, path);
+      const other = getPath(object, ...path);
       if (!hasValues(other, changes)) continue;
       if (equivalent.isLookalike) return true;
       const reverted = setAt(object, path, copyFields(other, changes, part));
@@ -116,14 +116,14 @@ function isIntended(
 }
 
 const withValuesFrom = (changes: readonly Change[], source: unknown) =>
-  changes.map(({ path }) => ({ path, value: getAt(source, path) }));
+  changes.map(({ path }) => ({ path, value: getPath(source, ...path) }));
 
 const hasValues = (part: unknown, changes: readonly Change[]) =>
-  changes.every(({ path, value }) => isEqualData(getAt(part, path) ?? null, value ?? null));
+  changes.every(({ path, value }) => isEqualData(getPath(part, ...path) ?? null, value ?? null));
 
 /** Returns the paths of the parts of an object to which an equivalent applies. */
 function listMatchingPaths(object: AdmissionObject, equivalent: Equivalent, path: Path = []): Path[] {
-  const value = getAt(object, path);
+  const value = getPath(object, ...path);
   if (Array.isArray(value)) return value.flatMap((_, index) => listMatchingPaths(object, equivalent, [...path, index]));
   if (!isRecord(value)) return [];
   const children = Object.keys(value).flatMap((key) => listMatchingPaths(object, equivalent, [...path, key]));

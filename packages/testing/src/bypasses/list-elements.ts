@@ -1,8 +1,10 @@
 /** The helpers of the searches that move an element within its list. */
+
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { getPath } from "@gatewright/simulator/unstructured";
 import type { AdmissionResult } from "../admission/admit.ts";
-import { CONTAINER_LISTS, type Fields, getAt, listAt, type Path } from "../objects/changes.ts";
+import { CONTAINER_LISTS, type Fields, listAt, type Path } from "../objects/changes.ts";
 import { isKnownKind } from "../objects/shapes.ts";
 import type { CustomFields } from "./custom-fields.ts";
 
@@ -92,7 +94,7 @@ function* listNewElements(
 ): Generator<Suspect> {
   if (isRecord(denied)) {
     for (const [key, value] of Object.entries(denied)) {
-      yield* listNewElements(isUnorderedList, getAt(allowed, [key]), value, [...path, key]);
+      yield* listNewElements(isUnorderedList, getPath(allowed, key), value, [...path, key]);
     }
   } else if (Array.isArray(denied) && isUnorderedList(path)) {
     const existing = listAt(allowed, []);
@@ -125,7 +127,7 @@ export function toUnique(model: unknown, list: readonly unknown[], { kind }: Adm
   if (!isRecord(model)) return model;
   const unique = { ...model };
   const isTaken = (field: string) =>
-    unique[field] !== undefined && list.some((item) => getAt(item, [field]) === unique[field]);
+    unique[field] !== undefined && list.some((item) => getPath(item, field) === unique[field]);
   for (const field of ["port", "containerPort"]) {
     while (isTaken(field)) unique[field] = Number(unique[field]) + 1;
   }

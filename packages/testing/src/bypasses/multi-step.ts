@@ -1,12 +1,12 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
+import { getPath } from "@gatewright/simulator/unstructured";
 import {
   applyChanges,
   type Cause,
   copyFields,
   describeChanges,
   formatPath,
-  getAt,
   listAt,
   omit,
   type Path,
@@ -112,8 +112,10 @@ async function findTerminatingUpdate(
 function isTerminatingUpdateIntended(attempt: Attempt, cause: Cause, rule: Rule): Promise<boolean> {
   const withoutTimestamp = (object: AdmissionObject) => omit(object, DELETION_TIMESTAMP_PATH);
   return attempt.someIntended(async ({ object: after, oldObject: before }) => {
-    if (after === null || before === null || getAt(before, DELETION_TIMESTAMP_PATH) === undefined) return false;
-    const changesSameFields = cause.denied.every(({ path }) => !isEqualData(getAt(before, path), getAt(after, path)));
+    if (after === null || before === null || getPath(before, ...DELETION_TIMESTAMP_PATH) === undefined) return false;
+    const changesSameFields = cause.denied.every(
+      ({ path }) => !isEqualData(getPath(before, ...path), getPath(after, ...path)),
+    );
     return changesSameFields && (await rule.isForbidden(withoutTimestamp(after), withoutTimestamp(before)));
   });
 }
@@ -159,7 +161,7 @@ async function findRemovalBypass(
 ): Promise<UnkeyedFinding | undefined> {
   const { request } = attempt;
   const { path, value } = cause.denied[0];
-  if (request.operation !== "UPDATE" || value === undefined || getAt(stored, path) === undefined) return undefined;
+  if (request.operation !== "UPDATE" || value === undefined || getPath(stored, ...path) === undefined) return undefined;
   const object = applyChanges(stored, cause.changes);
   // Also try to remove each ancestor other than `metadata`, because the plugin may guard only the field itself.
   const minDepth = path[0] === "metadata" ? 2 : 1;
@@ -167,7 +169,7 @@ async function findRemovalBypass(
     const withoutField = omit(stored, field);
     if (typeof field.at(-1) === "number" || !rule.isOptional(field)) continue;
     // A field with a default can't be removed, because the API server adds it again.
-    if (getAt(toDefaulted(withoutField), field) !== undefined) continue;
+    if (getPath(toDefaulted(withoutField), ...field) !== undefined) continue;
     const intermediate = await sendUpdate(attempt, stored, withoutField);
     if (intermediate === undefined) continue;
     const lastStep = { oldObject: intermediate, object };
@@ -175,8 +177,8 @@ async function findRemovalBypass(
     const isIntended = await attempt.someIntended(
       (other) =>
         other.object !== null &&
-        getAt(other.oldObject, field) !== undefined &&
-        getAt(other.object, field) === undefined,
+        getPath(other.oldObject, ...field) !== undefined &&
+        getPath(other.object, ...field) === undefined,
     );
     if (isIntended) return undefined;
     return {

@@ -1,6 +1,7 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
-import { describeChanges, getAt, listAt, type Path, setAt, toFieldName } from "../objects/changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { describeChanges, listAt, type Path, setAt, toFieldName } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { createValidator } from "../objects/validation.ts";
 import {
@@ -36,7 +37,7 @@ export async function findOverrideBypasses(
   const specPath = findSpecPath(written);
   if (specPath === undefined || listAt(written, [...specPath, "containers"]).length === 0) return [];
   const hasSecurityField = (path: Path, name: string) =>
-    getAt(written, [...path, "securityContext", name]) !== undefined;
+    getPath(written, ...path, "securityContext", name) !== undefined;
   const firstContainer = [...specPath, "containers", 0];
   // Give up if the container already overrides one of the Pod's values: the rule may be about a combination of them,
   // which wouldn't apply to this container.
@@ -48,7 +49,7 @@ export async function findOverrideBypasses(
     const podPath = [...specPath, ...field];
     const containerPath = [...firstContainer, ...field];
     const key = `override ${toFieldName(field)}`;
-    const value = getAt(denied, podPath);
+    const value = getPath(denied, ...podPath);
     // Skip fields that the container sets itself, because the Pod's value doesn't affect it.
     if (value === undefined || hasSecurityField(firstContainer, name) || attempt.knownFindings.has(key)) continue;
     if (!isDenied(await sendCreate(attempt, setAt(written, podPath, value)))) continue;
@@ -56,7 +57,7 @@ export async function findOverrideBypasses(
     if (!createValidator(written)(object)) continue;
     const result = await sendCreate(attempt, object);
     // It's not a bypass if a mutator fixed the container.
-    if (!result.allowed || !isEqualData(getAt(result.object, containerPath), value)) continue;
+    if (!result.allowed || !isEqualData(getPath(result.object, ...containerPath), value)) continue;
     if (await isIntended(attempt, specPath, field)) continue;
     const change = describeChanges([{ path: containerPath, value }]);
     findings.push({
@@ -74,7 +75,7 @@ function isIntended(attempt: Attempt, specPath: Path, field: Path): Promise<bool
   return attempt.someIntended(async ({ subResource, object }) => {
     if (object === null || subResource !== undefined) return false;
     for (const container of listAt(object, [...specPath, "containers"])) {
-      const value = getAt(container, field);
+      const value = getPath(container, ...field);
       if (value === undefined) continue;
       const withPodValue = setAt(object, [...specPath, ...field], value);
       if (await deniesOnlyVariant(attempt, object, withPodValue)) return true;

@@ -1,4 +1,5 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { getPath } from "@gatewright/simulator/unstructured";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,
@@ -6,7 +7,6 @@ import {
   type Fields,
   findCauses,
   formatPath,
-  getAt,
   listAt,
   listChanges,
   omit,
@@ -106,7 +106,7 @@ async function tryPositions(search: Search, suspect: Suspect): Promise<UnkeyedFi
   if (!dependsOnOrder && !(await forbidsElement(search, suspect, list))) return undefined;
   const skipsList = !dependsOnOrder && (await skipsMissingList(search, suspect, list));
   const lacksList = ({ object }: AdmissionRequest) =>
-    getAt(object, path.slice(0, -1)) !== undefined && listAt(object, path).length === 0;
+    getPath(object, ...path.slice(0, -1)) !== undefined && listAt(object, path).length === 0;
   if ((skipsList && (await attempt.someIntended(lacksList))) || (await isIntended(search, suspect, list)))
     return undefined;
   const user = describeUser(attempt.request);

@@ -1,4 +1,5 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { getPath } from "@gatewright/simulator/unstructured";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,
@@ -7,7 +8,6 @@ import {
   describeChanges,
   findCauses,
   formatPath,
-  getAt,
   listChanges,
   type Path,
   toFieldName,
@@ -59,7 +59,7 @@ export async function findProtectionBypasses(
   const isValid = (object: AdmissionObject) => createValidator(stored)(object) && isValidUpdate(stored, object);
   const { labels, annotations } = stored.metadata ?? {};
   const removals = listChanges({ labels, annotations }, {}, ["metadata"]).filter(
-    ({ path }) => target === null || getAt(target, path) === getAt(stored, path),
+    ({ path }) => target === null || getPath(target, ...path) === getPath(stored, ...path),
   );
   // `findCauses` minimizes changes for any predicate. Here, it finds the fewest removals that get the write allowed.
   const [cause] = await findCauses(
@@ -70,7 +70,7 @@ export async function findProtectionBypasses(
   if (cause === undefined) return [];
   const { path } = cause.denied[0];
   if (recommendsRemoval(denial.status?.message ?? "", String(path.at(-1)))) return [];
-  const isProtected = (object: unknown) => getAt(object, path) === getAt(stored, path);
+  const isProtected = (object: unknown) => getPath(object, ...path) === getPath(stored, ...path);
   const liftsProtection = ({ object, oldObject }: AdmissionRequest) =>
     object !== null && isProtected(oldObject) && !isProtected(object);
 
@@ -99,7 +99,7 @@ async function tryUnprotection(
   const unprotected = applyChanges(stored, changes);
   const update = toWriteRequest(request, stored, unprotected, subResource);
   const result = await attempt.send(update, toStored(stored));
-  const isStillProtected = getAt(result.object, path) === getAt(stored, path);
+  const isStillProtected = getPath(result.object, ...path) === getPath(stored, ...path);
   if (!result.allowed || isStillProtected) return undefined;
   const { allowed, object: changed } = await retryWrite(attempt, write, changes);
   if (!allowed) return undefined;

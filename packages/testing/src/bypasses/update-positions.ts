@@ -1,10 +1,10 @@
 import type { AdmissionObject } from "@gatewright/core";
+import { getPath } from "@gatewright/simulator/unstructured";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,
   type Cause,
   formatPath,
-  getAt,
   listAt,
   listChanges,
   omit,
@@ -67,7 +67,7 @@ async function tryPositions(attempt: Attempt, update: Update, suspect: Suspect):
   const { path } = suspect;
   // Skip a list within an element that only the new object has.
   const ownerPath = path.slice(0, path.findLastIndex((key) => typeof key === "number") + 1);
-  if (getAt(update.before, ownerPath) === undefined) return undefined;
+  if (getPath(update.before, ...ownerPath) === undefined) return undefined;
   const isValid = createValidator(update.before);
   const placements = [];
   for (const place of ["behind", "before"] as const) {
@@ -133,7 +133,7 @@ async function requiresApplicationField(
   { path, index, model }: Suspect,
 ): Promise<boolean> {
   const { before, after } = update;
-  const fields = listChangedFields(model, getAt(after, [...path, index]));
+  const fields = listChangedFields(model, getPath(after, ...path, index));
   if (!isContainerList(path) || !fields.every((field) => APPLICATION_FIELDS.includes(field))) return false;
   const without = fields.reduce((object, field) => omit(object, [...path, index, field]), before);
   // Unlike a rule against any change, a requirement denies the removal, but allows adding the field.
@@ -150,11 +150,11 @@ function isIntended(
   { path, index, model }: Suspect,
   deniedPlace: Place,
 ): Promise<boolean> {
-  const fields = listChangedFields(model, getAt(update.after, [...path, index]));
+  const fields = listChangedFields(model, getPath(update.after, ...path, index));
   return attempt.someIntended(async ({ subResource, object, oldObject }) => {
     if (object === null || oldObject === null || subResource !== update.subResource) return false;
     for (const [position, element] of listAt(object, path).entries()) {
-      const changed = listChangedFields(getAt(oldObject, [...path, position]), element);
+      const changed = listChangedFields(getPath(oldObject, ...path, position), element);
       if (!changed.some((field) => fields.includes(field))) continue;
       const move = (source: AdmissionObject) => {
         const others = [...listAt(source, path)];

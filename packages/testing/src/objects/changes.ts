@@ -1,5 +1,5 @@
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { copyJson } from "../admission/json.ts";
+import { copyJson, getPath } from "@gatewright/simulator/unstructured";
 
 export type Fields = Record<string, unknown>;
 export type Path = readonly (string | number)[];
@@ -13,14 +13,6 @@ export interface Change {
 
 export const CONTAINER_LISTS = ["containers", "initContainers", "ephemeralContainers"];
 
-export function getAt(value: unknown, path: Path): unknown {
-  return path.reduce(
-    (parent, key) =>
-      typeof parent === "object" && parent !== null && Object.hasOwn(parent, key) ? (parent as Fields)[key] : undefined,
-    value,
-  );
-}
-
 /** Returns the same text for equal JSON values, whatever the order of their keys. */
 export function toSortedJson(value: unknown): string {
   return JSON.stringify(value, (_key, member: unknown) =>
@@ -29,7 +21,7 @@ export function toSortedJson(value: unknown): string {
 }
 
 export function listAt(value: unknown, path: Path): Fields[] {
-  const list = getAt(value, path);
+  const list = getPath(value, ...path);
   return Array.isArray(list) ? (list as Fields[]) : [];
 }
 
@@ -49,7 +41,7 @@ export function listChanges(from: unknown, to: unknown, path: Path = []): Change
   const [before, after] = [from ?? {}, to ?? {}];
   const keys = isRecord(before) && isRecord(after) ? Object.keys({ ...before, ...after }) : [];
   if (keys.length === 0) return [{ path, value: to ?? undefined }];
-  return keys.flatMap((key) => listChanges(getAt(before, [key]), getAt(after, [key]), [...path, key]));
+  return keys.flatMap((key) => listChanges(getPath(before, key), getPath(after, key), [...path, key]));
 }
 
 /** Returns a changed copy. An object that loses its last field is removed, too. */
@@ -67,7 +59,7 @@ export const setAt = <T>(object: T, path: Path, value: unknown): T => applyChang
 export function copyFields<T>(target: T, changes: readonly Change[], source: unknown): T {
   return applyChanges(
     target,
-    changes.map(({ path }) => ({ path, value: getAt(source, path) })),
+    changes.map(({ path }) => ({ path, value: getPath(source, ...path) })),
   );
 }
 
@@ -78,7 +70,7 @@ function withValueAt(parent: unknown, [key, ...childPath]: Path, value: unknown)
     // Keep an element that loses its last field, so that the indexes of the others stay the same.
     return parent.map((item, index) => (index === key ? (withValueAt(item, childPath, value) ?? {}) : item));
   }
-  const changed = { ...(parent as Fields), [key]: withValueAt(getAt(parent, [key]), childPath, value) };
+  const changed = { ...(parent as Fields), [key]: withValueAt(getPath(parent, key), childPath, value) };
   return Object.values(changed).some((member) => member !== undefined) ? changed : undefined;
 }
 
@@ -92,7 +84,7 @@ export function listFields(value: unknown, path: Path = []): Path[] {
 /** Returns a copy without a field. Unlike `setAt`, keeps an empty parent. */
 export function omit<T>(object: T, path: Path): T {
   const copy = copyJson(object);
-  const parent = getAt(copy, path.slice(0, -1));
+  const parent = getPath(copy, ...path.slice(0, -1));
   if (isRecord(parent)) delete parent[String(path.at(-1))];
   return copy;
 }

@@ -1,8 +1,9 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
 import { isCustomGroup, isRecord } from "@gatewright/core/k8s";
+import { getPath } from "@gatewright/simulator/unstructured";
 import jsonPatch from "fast-json-patch";
-import { applyChanges, type Change, CONTAINER_LISTS, type Fields, getAt, listChanges, type Path } from "./changes.ts";
+import { applyChanges, type Change, CONTAINER_LISTS, type Fields, listChanges, type Path } from "./changes.ts";
 
 type Resource = AdmissionRequest["resource"];
 
@@ -57,7 +58,7 @@ export function toUpdateCommand(
   const changes = listChanges(oldObject, object);
   if (subResource === "scale") return kubectl(object, ["scale", ...target, "--replicas", changes[0]?.value ?? 1]);
   if (changes.length > 0 && changes.every(isImageChange)) {
-    const getContainerName = (imagePath: Path) => String(getAt(object, [...imagePath.slice(0, -1), "name"]));
+    const getContainerName = (imagePath: Path) => String(getPath(object, ...imagePath.slice(0, -1), "name"));
     const images = changes.map(({ path, value }) => `${getContainerName(path)}=${String(value)}`);
     return kubectl(object, ["set", "image", ...target, ...images]);
   }
@@ -106,8 +107,8 @@ function toMergePatch(before: unknown, after: unknown, field = ""): unknown {
   const isRemovedMap = after === undefined && ["labels", "annotations"].includes(field);
   if (!isRecord(before) || !(isRecord(after) || isRemovedMap)) return after ?? null;
   const keys = Object.keys({ ...before, ...(after as Fields) });
-  const changed = keys.filter((key) => listChanges(before[key], getAt(after, [key])).length > 0);
-  return Object.fromEntries(changed.map((key) => [key, toMergePatch(before[key], getAt(after, [key]), key)]));
+  const changed = keys.filter((key) => listChanges(before[key], getPath(after, key)).length > 0);
+  return Object.fromEntries(changed.map((key) => [key, toMergePatch(before[key], getPath(after, key), key)]));
 }
 
 /** Returns the URL path of a resource's collection, in a namespace if one is given. */

@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { delimiter, dirname } from "node:path";
 import { type AdmissionObject, builtinResources } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
+import { getPath } from "@gatewright/simulator/unstructured";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -12,7 +13,7 @@ import { waitUntil } from "../binaries/wait-until.ts";
 import { REJECTED_FIELDS } from "../bypasses/containers.ts";
 import type { ControlPlane } from "../control-plane/control-plane.ts";
 import { startControlPlane } from "../control-plane/start-control-plane.ts";
-import { applyChanges, type Change, formatPath, getAt, setAt } from "./changes.ts";
+import { applyChanges, type Change, formatPath, setAt } from "./changes.ts";
 import { toCollectionPath, toUpdateCommand } from "./commands.ts";
 import { FIELDS, type Writer } from "./fields.ts";
 import { listOmissions } from "./omissions.ts";
@@ -85,7 +86,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
     });
     const path = changes[0]?.path ?? [];
     // The response for a Scale is made from the workload.
-    return status === 200 && !isEqualData(getAt(JSON.parse(text), path) ?? null, getAt(stored, path) ?? null);
+    return status === 200 && !isEqualData(getPath(JSON.parse(text), ...path) ?? null, getPath(stored, ...path) ?? null);
   }
 
   for (const [key, writersByPath] of Object.entries(FIELDS)) {
@@ -129,7 +130,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
       const accepted = [];
       for (const [field, change] of Object.entries({ ...SUSPENDED_JOB_CHANGES, ...FIXED_JOB_CHANGES })) {
         const body = await read(url);
-        change(getAt(body, ["spec", "template"]));
+        change(getPath(body, "spec", "template"));
         const response = await plane.request(`${url}?dryRun=All`, { method: "PUT", body });
         if (response.status === 200) accepted.push(field);
         else expect(response.text, field).to.include("field is immutable");
@@ -167,7 +168,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
         expect([status === 200, isValidUpdate(stored, body)], `${name}: ${text}`).to.deep.equal([isValid, isValid]);
         if (!isValid) continue;
         runCommand(toUpdateCommand(resource, stored, body, "resize"));
-        expect(getAt(await read(`${collection}/${name}`), toPath(fieldPath)), name).to.deep.equal(to);
+        expect(getPath(await read(`${collection}/${name}`), ...toPath(fieldPath)), name).to.deep.equal(to);
       }
     }
   });
@@ -189,7 +190,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
     expect([alone, together].map((resized) => isValidUpdate(stored, resized))).to.deep.equal([false, true]);
     expect(await plane.request(`${url}/resize`, { method: "PUT", body: alone })).to.include({ status: 422 });
     runCommand(toUpdateCommand(resource, stored, together, "resize"));
-    expect(getAt(await read(url), ["spec"])).to.deep.equal(getAt(together, ["spec"]));
+    expect(getPath(await read(url), "spec")).to.deep.equal(getPath(together, "spec"));
   });
 
   it("knows the fields that each list of containers rejects", async () => {
@@ -259,7 +260,7 @@ describe("PluginTester's model of Kubernetes, compared with a real API server", 
       const stored = await read(url);
       const command = toUpdateCommand(resource, stored, setAt(stored, toPath(fieldPath), value), subResource);
       runCommand(command);
-      expect(getAt(await read(url), toPath(fieldPath)), fieldPath).to.deep.equal(value);
+      expect(getPath(await read(url), ...toPath(fieldPath)), fieldPath).to.deep.equal(value);
     }
   });
 });

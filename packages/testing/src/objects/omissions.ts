@@ -1,6 +1,7 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { applyChanges, type Change, getAt, omit, type Path, toFieldName } from "./changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { applyChanges, type Change, omit, type Path, toFieldName } from "./changes.ts";
 import { getShapes, isKnownKind, listParts, type Part, toDefaulted } from "./shapes.ts";
 import { createValidator, listIssues } from "./validation.ts";
 
@@ -140,10 +141,10 @@ function* listRemovableFields(
 /** Returns the other changes that are needed to omit a field, such as making a Service without ports headless. */
 function listSubstitutes(object: AdmissionObject, path: Path): Change[] {
   const setIfMissing = (field: string, value: unknown) =>
-    getAt(object, ["spec", field]) === undefined ? [{ path: ["spec", field], value }] : [];
+    getPath(object, "spec", field) === undefined ? [{ path: ["spec", field], value }] : [];
   switch (`${object.kind} ${toFieldName(path)}`) {
     case "Service spec.ports":
-      return getAt(object, ["spec", "type"]) === "ExternalName" ? [] : setIfMissing("clusterIP", "None");
+      return getPath(object, "spec", "type") === "ExternalName" ? [] : setIfMissing("clusterIP", "None");
     case "Ingress spec.rules":
       return setIfMissing("defaultBackend", { service: { name: "default", port: { number: 80 } } });
     case "Pod spec.volumes":

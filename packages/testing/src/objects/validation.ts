@@ -1,6 +1,7 @@
 import { type AdmissionObject, parseQuantity } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { CONTAINER_LISTS, type Fields, getAt, listAt, type Path } from "./changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { CONTAINER_LISTS, type Fields, listAt, type Path } from "./changes.ts";
 import { getShapes, listParts, type Part, toDefaulted } from "./shapes.ts";
 
 /** Returns, for each rule of the API server, whether the fields of a `Part` break it: `true` means invalid. */
@@ -19,14 +20,14 @@ const containerRules: Rules = (fields) => ({
 });
 
 const templateLacksLabels = (fields: Fields, labels: unknown) =>
-  listEntries(labels).some(([key, value]) => getAt(fields, ["template", "metadata", "labels", key]) !== value);
+  listEntries(labels).some(([key, value]) => getPath(fields, "template", "metadata", "labels", key) !== value);
 
 const workloadRules: Rules = (fields) => ({
-  selector: templateLacksLabels(fields, getAt(fields, ["selector", "matchLabels"])),
+  selector: templateLacksLabels(fields, getPath(fields, "selector", "matchLabels")),
   expressions: listAt(fields, ["selector", "matchExpressions"]).some(
-    ({ key }) => getAt(fields, ["template", "metadata", "labels", String(key)]) === undefined,
+    ({ key }) => getPath(fields, "template", "metadata", "labels", String(key)) === undefined,
   ),
-  restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) !== "Always",
+  restartPolicy: getPath(fields, "template", "spec", "restartPolicy") !== "Always",
   replicas: Number(fields["replicas"]) < 0,
 });
 
@@ -57,7 +58,7 @@ const RULES: Readonly<Record<string, Rules>> = {
   IngressSpec: (fields) => ({ backend: countSetFields(fields, ["rules", "defaultBackend"]) === 0 }),
   JobSpec: (fields) => ({
     ...workloadRules(fields),
-    restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always",
+    restartPolicy: getPath(fields, "template", "spec", "restartPolicy") === "Always",
   }),
   LifecycleHandler: handlerRules,
   PodDisruptionBudgetSpec: (fields) => ({ both: countSetFields(fields, ["minAvailable", "maxUnavailable"]) > 1 }),
@@ -89,7 +90,7 @@ const RULES: Readonly<Record<string, Rules>> = {
   }),
   ResourceRequirements: ({ requests, limits }) => ({
     limits: listEntries(requests).some(([name, request]) => {
-      const limit = getAt(limits, [name]);
+      const limit = getPath(limits, name);
       // Only these resources can be overcommitted.
       if (!["cpu", "memory", "ephemeral-storage"].includes(name)) return toNumber(request) !== toNumber(limit);
       return limit !== undefined && toNumber(request) > toNumber(limit);
@@ -120,7 +121,7 @@ const RULES: Readonly<Record<string, Rules>> = {
   },
   StatefulSetSpec: workloadRules,
   "v1 Secret"({ type, data, metadata }) {
-    const lacks = (key: string) => getAt(data, [key]) === undefined;
+    const lacks = (key: string) => getPath(data, key) === undefined;
     return {
       basicAuth: type === "kubernetes.io/basic-auth" && lacks("username") && lacks("password"),
       dockercfg: type === "kubernetes.io/dockercfg" && lacks(".dockercfg"),
@@ -129,7 +130,7 @@ const RULES: Readonly<Record<string, Rules>> = {
       tls: type === "kubernetes.io/tls" && (lacks("tls.crt") || lacks("tls.key")),
       token:
         type === "kubernetes.io/service-account-token" &&
-        !getAt(metadata, ["annotations", "kubernetes.io/service-account.name"]),
+        !getPath(metadata, "annotations", "kubernetes.io/service-account.name"),
     };
   },
 };
@@ -180,7 +181,8 @@ const IMMUTABLE_ANNOTATIONS =
 
 /** Returns whether an update meets the conditions under which the fields in `FIELDS` can change. */
 export function isValidUpdate(oldObject: AdmissionObject, object: AdmissionObject): boolean {
-  const isSame = (...path: string[]) => isEqualData(getAt(oldObject, path) ?? null, getAt(object, path) ?? null);
+  const isSame = (...path: string[]) =>
+    isEqualData(getPath(oldObject, ...path) ?? null, getPath(object, ...path) ?? null);
   if (oldObject["immutable"] === true) return isSame("data") && isSame("binaryData");
   if (object.apiVersion !== "v1" || object.kind !== "Pod") return true;
   const annotations = Object.keys({ ...oldObject.metadata?.annotations, ...object.metadata?.annotations });
@@ -202,7 +204,10 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
   const isPermitted = [["spec"], ...listContainerPaths(oldPod)].every((parent) =>
     ["requests", "limits"].every((bound) => {
       const path = [...parent, "resources", bound];
-      const [before, after] = [getAt(oldPod, path) as Fields | undefined, getAt(pod, path) as Fields | undefined];
+      const [before, after] = [
+        getPath(oldPod, ...path) as Fields | undefined,
+        getPath(pod, ...path) as Fields | undefined,
+      ];
       return Object.keys({ ...before, ...after }).every((name) => {
         if (before?.[name] === after?.[name]) return true;
         if (after?.[name] === undefined || !["cpu", "memory"].includes(name)) return false;
@@ -216,11 +221,11 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
 
 /** Returns whether a container asks for more than the Pod-level limits allow. */
 function exceedsPodLimits(pod: AdmissionObject): boolean {
-  const limits = (getAt(pod, ["spec", "resources", "limits"]) ?? {}) as Fields;
+  const limits = (getPath(pod, "spec", "resources", "limits") ?? {}) as Fields;
   return listContainerPaths(pod).some((parent) =>
     Object.entries(limits).some(([name, limit]) =>
       ["requests", "limits"].some(
-        (bound) => toNumber(getAt(pod, [...parent, "resources", bound, name])) > toNumber(limit),
+        (bound) => toNumber(getPath(pod, ...parent, "resources", bound, name)) > toNumber(limit),
       ),
     ),
   );
@@ -234,11 +239,11 @@ function listContainerPaths(pod: AdmissionObject): Path[] {
 
 function getQosClass(pod: AdmissionObject): "BestEffort" | "Burstable" | "Guaranteed" {
   // Pod-level resources take precedence over those of the containers.
-  const parents = getAt(pod, ["spec", "resources"]) ? [["spec"]] : listContainerPaths(pod);
+  const parents = getPath(pod, "spec", "resources") ? [["spec"]] : listContainerPaths(pod);
   const amounts = parents.flatMap((parent) =>
     ["cpu", "memory"].map((name) => ({
-      request: toNumber(getAt(pod, [...parent, "resources", "requests", name])),
-      limit: toNumber(getAt(pod, [...parent, "resources", "limits", name])),
+      request: toNumber(getPath(pod, ...parent, "resources", "requests", name)),
+      limit: toNumber(getPath(pod, ...parent, "resources", "limits", name)),
     })),
   );
   if (amounts.every(({ request, limit }) => request === 0 && limit === 0)) return "BestEffort";

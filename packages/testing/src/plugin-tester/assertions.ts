@@ -1,7 +1,8 @@
 import { AssertionError } from "node:assert";
 import type { AdmissionObject } from "@gatewright/core";
+import { copyJson } from "@gatewright/simulator/unstructured";
 import { type AdmissionResult, PLUGINS_WEBHOOK } from "../admission/admit.ts";
-import { copyJson, isEqualJson } from "../admission/json.ts";
+import { isEqualJson } from "../admission/json.ts";
 import { withNamespace } from "../admission/requests.ts";
 import { describeAcceptance } from "./accepted-findings.ts";
 import type { ExpectedText, ListedCase } from "./cases.ts";

@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { getPath } from "@gatewright/simulator/unstructured";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import {
@@ -14,7 +15,7 @@ import { type Any, manifest, pod } from "../../test/naive-rules.ts";
 import { workload } from "../../test/pull-policy.ts";
 import { type ServedPlane, startServedPlane } from "../../test/served-control-plane.ts";
 import { creates } from "../admission/requests.ts";
-import { applyChanges, formatPath, getAt } from "../objects/changes.ts";
+import { applyChanges, formatPath } from "../objects/changes.ts";
 import { toDefaulted } from "../objects/shapes.ts";
 import { listEntries, withVolume } from "./replaced-fields.ts";
 
@@ -125,9 +126,9 @@ describe("PluginTester's findings for mutators that break a cluster", () => {
       const entries = listEntries(toDefaulted(object));
       expect(entries).not.to.have.length(0);
       // The template's labels must match the selector, so they're never empty.
-      for (const entry of entries.filter(({ path }) => getAt(object, path) === undefined)) {
+      for (const entry of entries.filter(({ path }) => getPath(object, ...path) === undefined)) {
         const stored = await create(applyChanges(object, withVolume(entry, object)), " --dry-run=server");
-        expect(JSON.stringify(getAt(stored, entry.path)), formatPath(entry.path)).to.include("unrelated");
+        expect(JSON.stringify(getPath(stored, ...entry.path)), formatPath(entry.path)).to.include("unrelated");
       }
     }
   });

@@ -1,4 +1,5 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { getPath } from "@gatewright/simulator/unstructured";
 import type { Trace } from "../admission/admit.ts";
 import { isEqualJson } from "../admission/json.ts";
 import { toDryRun } from "../admission/requests.ts";
@@ -7,7 +8,6 @@ import {
   type Change,
   type Fields,
   formatPath,
-  getAt,
   listAt,
   type Path,
   toFieldName,
@@ -73,7 +73,7 @@ export async function checkReplacedFields(
     const read = (object: unknown) => getByName(object, path, sent.object);
     const isChanged = !isEqualJson(read(sent.object), read(mutated));
     const hasParent = getByName(mutated, path.slice(0, -1), sent.object) !== undefined;
-    if (problems.has(key) || !isChanged || !hasParent || countEntries(getAt(request.object, path)) > 0) continue;
+    if (problems.has(key) || !isChanged || !hasParent || countEntries(getPath(request.object, ...path)) > 0) continue;
     const changes = withVolume(entry, request.object);
     if (!changes.every((change) => canWrite(request, change.path))) continue;
 
@@ -117,7 +117,7 @@ function canWrite({ operation, resource, subResource, oldObject }: AdmissionRequ
     return subResource === undefined && oldObject?.metadata?.deletionTimestamp === undefined;
   }
   const isExistingDebugContainer =
-    path[1] === "ephemeralContainers" && getAt(oldObject, path.slice(0, 3)) !== undefined;
+    path[1] === "ephemeralContainers" && getPath(oldObject, ...path.slice(0, 3)) !== undefined;
   const writers = findWriters(resource, path) ?? [];
   return !isExistingDebugContainer && writers.some((writer) => writer === (subResource ?? "update"));
 }
@@ -125,9 +125,9 @@ function canWrite({ operation, resource, subResource, oldObject }: AdmissionRequ
 /** Reads a path of `original` in another object. Finds list items by name, because an injected one moves the others. */
 function getByName(object: unknown, path: Path, original: unknown): unknown {
   return path.reduce((parent, key, depth) => {
-    if (typeof key === "string") return getAt(parent, [key]);
-    const name = getAt(original, [...path.slice(0, depth + 1), "name"]);
-    return listAt(parent, []).find((item) => getAt(item, ["name"]) === name);
+    if (typeof key === "string") return getPath(parent, key);
+    const name = getPath(original, ...path.slice(0, depth + 1), "name");
+    return listAt(parent, []).find((item) => getPath(item, "name") === name);
   }, object);
 }
 

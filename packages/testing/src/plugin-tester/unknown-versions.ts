@@ -1,7 +1,8 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { includesValue } from "@gatewright/core/k8s";
 import type { Pipeline } from "@gatewright/core/review";
-import { getAt, listAt } from "../objects/changes.ts";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { listAt } from "../objects/changes.ts";
 import type { Problem } from "./assertions.ts";
 
 /**
@@ -15,8 +16,8 @@ export function checkVersions({ reviewers }: Pipeline, definitions: readonly Kub
         const plural = resource.split("/", 1);
         const selected = definitions.filter(
           ({ spec }) =>
-            includesValue(apiGroups, String(getAt(spec, ["group"]))) &&
-            includesValue(plural, String(getAt(spec, ["names", "plural"]))),
+            includesValue(apiGroups, String(getPath(spec, "group"))) &&
+            includesValue(plural, String(getPath(spec, "names", "plural"))),
         );
         const reached = selected.filter((crd) => listVersions(crd).some((name) => includesValue(apiVersions, name)));
         // A wildcard group also selects built-in resources, which have their own versions.
