@@ -3,8 +3,9 @@
  *
  * Source: `PrepareForCreate` and `PrepareForUpdate` in kubernetes/pkg/registry/GROUP/KIND/strategy.go
  */
+
 import { type AdmissionObject, type AdmissionRequest, clone } from "@gatewright/core";
-import { isEqualData, isRecord, NAME_LABEL, parseQuantity } from "@gatewright/core/k8s";
+import { isEqualData, isRecord, NAME_LABEL } from "@gatewright/core/k8s";
 import { setStoredVersions, TEMPLATE_GENERATION_ANNOTATION } from "../defaults/defaults.ts";
 import { OBJECTS } from "../defaults/defaults-table.ts";
 import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "../defaults/fields.ts";
@@ -12,6 +13,7 @@ import { findCrdVersion } from "../defaults/schema-defaults.ts";
 import { addEmptyFields, getShapes } from "../defaults/shapes.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "../objects/unstructured.ts";
+import { getQosClass } from "./qos-class.ts";
 import { toValidatingRequest } from "./validating-request.ts";
 
 /** The built-in kinds that have a `metadata.generation`. All custom resources have one. */
@@ -97,7 +99,7 @@ const PREPARE_FOR_CREATE: Readonly<Record<string, (object: Fields, spec: Fields)
           { ...SCHEDULING_GATED_CONDITION, lastTransitionTime: getPath(pod, "metadata", "creationTimestamp") },
         ],
       }),
-      qosClass: getQosClass(spec),
+      qosClass: getQosClass(pod),
     };
     addLabelKeys(spec, asStringMap(getPath(pod, "metadata", "labels")));
     if (getPath(spec, "os", "name") !== "windows") setAppArmorProfiles(pod, spec);
@@ -136,18 +138,6 @@ const PREPARE_FOR_CREATE: Readonly<Record<string, (object: Fields, spec: Fields)
     addEmptyFields(definition["status"], "CustomResourceDefinitionStatus");
   },
 };
-
-function getQosClass(spec: Fields): string {
-  const listAmounts = ({ resources }: Fields) =>
-    ["cpu", "memory"].map((name) => ({
-      request: parseQuantity(getPath(resources, "requests", name)) ?? 0,
-      limit: parseQuantity(getPath(resources, "limits", name)) ?? 0,
-    }));
-  // Pod-level resources take precedence over those of the containers.
-  const amounts = "resources" in spec ? listAmounts(spec) : getContainers(spec).flatMap(listAmounts);
-  if (amounts.every(({ request, limit }) => request === 0 && limit === 0)) return "BestEffort";
-  return amounts.every(({ request, limit }) => limit > 0 && request === limit) ? "Guaranteed" : "Burstable";
-}
 
 /** Adds the Pod's own labels to the selectors of affinities and spread constraints that have `matchLabelKeys`. */
 function addLabelKeys(spec: Fields, labels: Readonly<Record<string, string>>): void {

@@ -1,5 +1,6 @@
 import { type AdmissionObject, parseQuantity } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { getQosClass } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
 import { CONTAINER_LISTS, type Fields, listAt, type Path } from "./changes.ts";
 import { getShapes, listParts, type Part, toDefaulted } from "./shapes.ts";
@@ -235,17 +236,4 @@ function listContainerPaths(pod: AdmissionObject): Path[] {
   return ["containers", "initContainers"].flatMap((list) =>
     listAt(pod, ["spec", list]).map((_, index) => ["spec", list, index]),
   );
-}
-
-function getQosClass(pod: AdmissionObject): "BestEffort" | "Burstable" | "Guaranteed" {
-  // Pod-level resources take precedence over those of the containers.
-  const parents = getPath(pod, "spec", "resources") ? [["spec"]] : listContainerPaths(pod);
-  const amounts = parents.flatMap((parent) =>
-    ["cpu", "memory"].map((name) => ({
-      request: toNumber(getPath(pod, ...parent, "resources", "requests", name)),
-      limit: toNumber(getPath(pod, ...parent, "resources", "limits", name)),
-    })),
-  );
-  if (amounts.every(({ request, limit }) => request === 0 && limit === 0)) return "BestEffort";
-  return amounts.every(({ request, limit }) => limit !== 0 && request === limit) ? "Guaranteed" : "Burstable";
 }
