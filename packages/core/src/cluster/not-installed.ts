@@ -1,5 +1,5 @@
 import { getClusterErrorFields } from "../errors.ts";
-import { formatResourceKey, parseResourceKey } from "../k8s/resource.ts";
+import { formatResourceKey, parseResourceKey, splitResourceKey, toApiVersion } from "../k8s/resource.ts";
 import { findResourceIssue } from "../k8s/resource-issues.ts";
 import type { Logger } from "../logger.ts";
 import { findClosestMatch } from "../suggest.ts";
@@ -22,8 +22,8 @@ export function ignoreNotInstalled(
       throw toOutageError({ resource, optional }, error) ?? error;
     }
     // A call that wrongly includes or omits a namespace also gets a 404, so confirm with discovery.
-    const { apiVersion, plural } = splitResourceKey(resource);
-    const served = await connection.listResources(apiVersion, options);
+    const { group, version, resource: plural } = splitResourceKey(resource);
+    const served = await connection.listResources(toApiVersion(group, version), options);
     if (served.includes(plural)) throw error;
     return undefined;
   };
@@ -73,7 +73,7 @@ export async function warnIfMisspelled(
   const parts = parseResourceKey(resource);
   if (parts === undefined) return;
   try {
-    const served = await connection.listResources(splitResourceKey(resource).apiVersion);
+    const served = await connection.listResources(toApiVersion(parts.group, parts.version));
     if (served.includes(parts.resource)) return;
     const similar = findClosestMatch(parts.resource, served);
     const reason =
@@ -86,9 +86,4 @@ export async function warnIfMisspelled(
   } catch (err) {
     log.debug({ resource, err }, "cannot check the name of the optional resource");
   }
-}
-
-function splitResourceKey(key: string): { apiVersion: string; plural: string } {
-  const slash = key.lastIndexOf("/");
-  return { apiVersion: key.slice(0, slash), plural: key.slice(slash + 1) };
 }

@@ -22,7 +22,7 @@ export {
   setPodOnlyDefaults,
 } from "../k8s/pod-template.ts";
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
-export { parseResourceKey, type ResourceParts } from "../k8s/resource.ts";
+export { parseResourceKey, type ResourceParts, splitResourceKey, toApiVersion } from "../k8s/resource.ts";
 export { findResourceIssue, listOperations, type ResourceIssue } from "../k8s/resource-issues.ts";
 export {
   type AnyRule,

@@ -41,6 +41,21 @@ export function parseResourcePattern(key: string): ResourceParts | undefined {
   return version === undefined || resource === undefined ? undefined : { group, version, resource, subresource };
 }
 
+/**
+ * Splits a resource key without a subresource, such as `apps/v1/deployments`. Unlike `parseResourceKey`, it accepts any
+ * version name.
+ * @internal
+ */
+export function splitResourceKey(key: string): { group: string; version: string; resource: string } {
+  const [resource = "", version = "", group = ""] = key.split("/").toReversed();
+  return { group, version, resource };
+}
+
+/** Returns an `apiVersion` such as `apps/v1`, or `v1` for the core group. @internal */
+export function toApiVersion(group: string, version: string | undefined): string {
+  return [group, version].filter(Boolean).join("/");
+}
+
 /** Returns the name of a resource, such as `apps/v1/deployments`. The reverse of `parseResourcePattern`. */
 export function formatResourceKey({ group, version, resource, subresource }: ResourceParts): string {
   return [group, version, resource, subresource].filter(Boolean).join("/");

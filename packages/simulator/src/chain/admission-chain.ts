@@ -11,7 +11,7 @@ import type {
   PatchOperation,
   WebhookEndpoint,
 } from "@gatewright/core";
-import { applyPatch, isCustomGroup } from "@gatewright/core/k8s";
+import { applyPatch, isCustomGroup, toApiVersion } from "@gatewright/core/k8s";
 import { callMutatingWebhooks, type Reviewer } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import { mountTokenAgain } from "../defaults/admission-plugins.ts";
@@ -19,7 +19,6 @@ import { applyFieldDefaults, isSameWhenDecoded } from "../defaults/defaults.ts";
 import { getPhase, type Interceptor, parseWebhooks } from "../match/interceptors.ts";
 import type { UnknownData } from "../match/match-conditions.ts";
 import { type Match, matchRequest } from "../match/match-request.ts";
-import { toApiVersion } from "../objects/api-names.ts";
 import { asAdmissionObject } from "../objects/source-object.ts";
 import { findDecodingError, findMutationError } from "../validation/find-mutation-error.ts";
 import { type Admission, getVerdict, type Skip, type Unchecked, type WebhookCall } from "./admission.ts";

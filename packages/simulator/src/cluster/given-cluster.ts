@@ -1,7 +1,7 @@
 import { type AdmissionObject, type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { splitResourceKey, toApiVersion } from "@gatewright/core/k8s";
 import { toFrozenData } from "@gatewright/core/review";
-import { splitResourceKey, toApiVersion } from "../objects/api-names.ts";
 import { asKubernetesObject } from "../objects/source-object.ts";
 import { createObjectStore } from "./object-store.ts";
 import { createReads, getResourceKey, type ReadResource, withApiVersion } from "./reads.ts";

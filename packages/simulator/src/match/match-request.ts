@@ -7,8 +7,8 @@ import {
   matchesResource,
   matchesRule,
   NAME_LABEL,
+  toApiVersion,
 } from "@gatewright/core/k8s";
-import { toApiVersion } from "../objects/api-names.ts";
 import { type ClusterObjects, listEquivalentVersions } from "../objects/cluster-objects.ts";
 import { formatSelector, type LabelMap, type Selector } from "../objects/label-selector.ts";
 import type { Interceptor } from "./interceptors.ts";
