@@ -7,6 +7,7 @@ import { parseLabelSelector } from "../k8s/label-selector.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { stripSubresource } from "../k8s/resource.ts";
 import { correctResourceKey } from "../k8s/resource-issues.ts";
+import { abortable } from "./abortable.ts";
 import type { Cache } from "./cache.ts";
 import type {
   AnyCluster,
@@ -294,7 +295,7 @@ class ScopedCluster {
     const callOptions = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
     const key = JSON.stringify([resource, callOptions, this.#scope.rejectsUnserved]);
     const pending = this.#shared.pendingLists.get(key);
-    if (pending !== undefined) return untilAborted(pending, this.#scope.signal);
+    if (pending !== undefined) return abortable(pending, this.#scope.signal);
     // Don't pass this handler's signal, which would abort the request for all handlers that share it.
     const options = { plugin: this.#shared.plugin };
     const send = () => connection.list(resource, { ...callOptions, transform, ...options });
@@ -304,7 +305,7 @@ class ScopedCluster {
       .then((list) => list?.items.map(transform) ?? [])
       .finally(() => this.#shared.pendingLists.delete(key));
     this.#shared.pendingLists.set(key, request);
-    return untilAborted(request, this.#scope.signal);
+    return abortable(request, this.#scope.signal);
   }
 
   #write(
@@ -491,14 +492,4 @@ function findNameIssue({ metadata }: KubernetesObject, verb: string): string | u
 
 function rejectWithStatus(status: number, reason: string, message: string): Promise<never> {
   return Promise.reject(new ClusterError(message, { status, reason }));
-}
-
-/** Rejects as soon as the signal aborts, even if the promise is still pending. */
-function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const stop = () => reject(signal.reason);
-    if (signal.aborted) stop();
-    signal.addEventListener("abort", stop, { once: true });
-    void promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));
-  });
 }

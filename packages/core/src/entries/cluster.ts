@@ -1,4 +1,5 @@
 /** Tools for a `ClusterConnection`: caches, leader election, and the part of a cluster that a plugin may use. */
+export { abortable } from "../cluster/abortable.ts";
 export { ACCESS_REVIEWS } from "../cluster/access-review.ts";
 export { type Cache, type CacheOptions, startCache } from "../cluster/cache.ts";
 export type { Clock } from "../cluster/clock.ts";

@@ -1,12 +1,13 @@
 import { text as readText } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { ClusterError } from "@gatewright/core";
+import { abortable } from "@gatewright/core/cluster";
 import type { Dispatcher } from "undici";
 import type { ConnectionPools, RequestClass } from "./connection-pools.ts";
 import type { CredentialProvider, Credentials } from "./credentials.ts";
 import { toClusterError, toUnreachableError } from "./errors.ts";
 import { parseObjects } from "./parse-objects.ts";
-import { abortable, type Deadline } from "./timeouts.ts";
+import { type Deadline } from "./timeouts.ts";
 
 /** An HTTP request to the API server, without credentials. */
 export interface ApiRequest {

@@ -1,3 +1,4 @@
+import { abortable } from "@gatewright/core/cluster";
 import { createClosedError, createTimeoutError } from "./errors.ts";
 
 /**
@@ -90,20 +91,4 @@ export function createAborter(apiCall: string, { signal, closing }: Omit<AbortOp
     abort,
     release,
   };
-}
-
-/** Waits for the promise. Rejects with the signal's reason as soon as the signal aborts. */
-export async function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  const aborted = Promise.withResolvers<never>();
-  const onAbort = () => aborted.reject(signal.reason);
-  if (signal.aborted) onAbort();
-  signal.addEventListener("abort", onAbort, { once: true });
-  try {
-    return await Promise.race([promise, aborted.promise]);
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-    // Prevent an unhandled rejection from the promise that lost the race.
-    promise.catch(() => {});
-    aborted.promise.catch(() => {});
-  }
 }

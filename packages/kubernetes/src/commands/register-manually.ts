@@ -3,10 +3,8 @@ import { type WebhookConfiguration, webhookConfigurations } from "../configurati
 import { writeConversion } from "../registration/conversion-webhooks.ts";
 import { getDeployment, setUnregistered } from "../registration/deployment.ts";
 import { claimConfigurations, type WebhookPlan, writeWebhooks } from "../registration/write-webhooks.ts";
+import { retryOnConflict } from "../retry-on-conflict.ts";
 import { type DesiredRegistration, type Failure, readCrds } from "./desired-registration.ts";
-
-/** Conflicts are retried, because other clients also write to CustomResourceDefinitions. */
-const MAX_CONVERSION_ATTEMPTS = 5;
 
 /** @internal */
 export type ManualRegistrationResult =
@@ -68,14 +66,11 @@ async function writeConversions(
   const { settings } = registration;
   // cert-manager can renew the CA, so leave the `caBundle` to its cainjector.
   const options = { ...settings, caBundle: settings.certManager === undefined ? caBundle : undefined };
-  for (let attempt = 1; ; attempt++) {
+  // Other clients also write to CustomResourceDefinitions.
+  return retryOnConflict(async () => {
     const result = await readCrds(connection, registration);
     if (result.state === "failed") return result;
-    try {
-      for (const [endpoint, crd] of result.crds) await writeConversion(connection, crd, endpoint, options);
-      return undefined;
-    } catch (error) {
-      if ((error as { status?: unknown }).status !== 409 || attempt === MAX_CONVERSION_ATTEMPTS) throw error;
-    }
-  }
+    for (const [endpoint, crd] of result.crds) await writeConversion(connection, crd, endpoint, options);
+    return undefined;
+  });
 }
