@@ -4,7 +4,6 @@ import { convertObject } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import { applyFieldDefaults } from "../defaults/defaults.ts";
 import { getVersionSchema } from "../defaults/schema-defaults.ts";
-import { getVersion } from "../objects/api-names.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asAdmissionObject, asKubernetesObject } from "../objects/source-object.ts";
 import { asObject, getPath } from "../objects/unstructured.ts";
@@ -89,4 +88,9 @@ function withMetadataChanges(
     metadata: { ...metadata, ...(Object.keys(annotations).length > 0 && { annotations }) },
     ...(after["status"] !== undefined && { status: after["status"] }),
   };
+}
+
+/** Returns the version in an `apiVersion`, such as `v1` in `apps/v1`. */
+function getVersion(apiVersion: string): string {
+  return apiVersion.slice(apiVersion.indexOf("/") + 1);
 }
