@@ -1,6 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Server } from "@gatewright/core";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import { webhookConfigurations } from "@gatewright/kubernetes";
 import {
   ControlPlaneUnavailable,
@@ -15,7 +16,7 @@ import { prepareLeaseNamespace } from "./lease-namespace.ts";
 import { MISSING_CONTROLLERS_NOTICE, standInForControllers } from "./missing-controllers.ts";
 import { probePort } from "./ports.ts";
 import { sendSamples } from "./samples.ts";
-import { formatPath, quote } from "./shell.ts";
+import { formatPath } from "./shell.ts";
 import { takeTour } from "./tour.ts";
 
 /** The environment that the example server runs in. */
@@ -97,9 +98,9 @@ async function startWithTour({ port }: Arguments): Promise<Demo> {
       } catch (error) {
         exitWithError(error);
       }
-      const path = `${quote(dirname(binaries.kubectl))}:"$PATH"`;
+      const path = `${shellQuote(dirname(binaries.kubectl))}:"$PATH"`;
       console.log(`
-Try it yourself:  export KUBECONFIG=${quote(plane.kubeconfig)} PATH=${path}
+Try it yourself:  export KUBECONFIG=${shellQuote(plane.kubeconfig)} PATH=${path}
                   kubectl run mine --image=nginx:1.29 --output=yaml | grep runAs
                   kubectl delete namespace team-a --as=bob
 Each review:      ${inspectorUrl}

@@ -2,9 +2,10 @@
 
 import { styleText } from "node:util";
 import type { Kinds } from "@gatewright/core";
+import { shellQuote } from "@gatewright/core/diagnostics";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { Help } from "commander";
 import type { EtcdPods } from "./etcd-pods.ts";
-import { quote } from "./shell.ts";
 
 /** The width of the left column, which labels each section with the name of its plugin. */
 const LABEL_WIDTH = 19;
@@ -27,7 +28,7 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   };
   const show = async (command: string) => {
     const args = command.split(" ");
-    print(`$ kubectl ${args.map(quote).join(" ")}`);
+    print(`$ kubectl ${args.map(shellQuote).join(" ")}`);
     const { exitCode, stdout, stderr } = await plane.kubectl(args);
     const output = `${stdout}${stderr}`.trim().replace(DENIAL_PREFIX, "denied: ");
     for (const line of wrap(output)) {
@@ -85,6 +86,5 @@ function wrap(text: string): string[] {
     MIN_TEXT_WIDTH,
     Math.min(process.stdout.columns || MAX_LINE_WIDTH, MAX_LINE_WIDTH) - LABEL_WIDTH,
   );
-  // Match as many whole words as fit on a line, or else a single word that is too long for one.
-  return text.match(new RegExp(`\\S.{0,${String(width - 1)}}(?=\\s|$)|\\S+`, "g")) ?? [];
+  return new Help().boxWrap(text, width).split("\n");
 }

@@ -1,14 +1,14 @@
 import { execFile } from "node:child_process";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
+import getMinor from "semver/functions/minor.js";
+import satisfies from "semver/functions/satisfies.js";
 import type { ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
 import { findInPath } from "./executables.ts";
 
-/** The minor versions of Kubernetes 1 that Gatewright supports. */
-const OLDEST_MINOR = 30;
-const NEWEST_MINOR = 38;
-/** The oldest supported minor version of etcd 3. */
-const OLDEST_ETCD_MINOR = 4;
+const OLDEST_KUBERNETES = "1.30";
+const NEWEST_KUBERNETES = "1.38";
+const OLDEST_ETCD = "3.4";
 
 const VERSION_TIMEOUT_MS = 20_000;
 
@@ -21,16 +21,6 @@ export async function readVersion(file: string): Promise<string> {
   return /\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? "unknown";
 }
 
-/** Returns the minor version, or NaN, which fails every comparison, if the major version isn't `major`. */
-function getMinor(version: string, major: number): number {
-  return version.startsWith(`${major}.`) ? Number(version.split(".")[1]) : Number.NaN;
-}
-
-function isSupportedKubernetes(version: string): boolean {
-  const minor = getMinor(version, 1);
-  return minor >= OLDEST_MINOR && minor <= NEWEST_MINOR;
-}
-
 /**
  * Finds binaries in `PATH` that work together. They can be in different directories.
  *
@@ -41,29 +31,27 @@ export async function findControlPlaneInPath(
   env: NodeJS.ProcessEnv,
   required?: ControlPlaneVersions,
 ): Promise<{ found?: FoundControlPlane; reason?: string }> {
-  const find = async (name: string, accepts: (version: string) => boolean) => {
+  const find = async (name: string, range: string, exactVersion?: string) => {
     for (const file of await findInPath(name, env)) {
       const version = await readVersion(file);
-      if (accepts(version)) return { file, version };
+      if (exactVersion ? version === exactVersion : satisfies(version, range)) return { file, version };
     }
     return undefined;
   };
   if ((await findInPath("kube-apiserver", env)).length === 0) return {};
-  const apiServer = await find("kube-apiserver", (version) =>
-    required ? version === required.kubernetes : isSupportedKubernetes(version),
-  );
+  const apiServer = await find("kube-apiserver", `${OLDEST_KUBERNETES} - ${NEWEST_KUBERNETES}`, required?.kubernetes);
   if (!apiServer) {
-    const expectedVersion = required?.kubernetes ?? `1.${OLDEST_MINOR} to 1.${NEWEST_MINOR}`;
+    const expectedVersion = required?.kubernetes ?? `${OLDEST_KUBERNETES} to ${NEWEST_KUBERNETES}`;
     return { reason: `the kube-apiserver in PATH is not version ${expectedVersion}` };
   }
-  const minor = getMinor(apiServer.version, 1);
+  const minor = getMinor(apiServer.version);
   // The ranges for kubectl and kube-controller-manager are those of Kubernetes' version skew policy.
   const [etcd, kubectl, controllerManager] = await Promise.all([
-    find("etcd", (version) => (required ? version === required.etcd : getMinor(version, 3) >= OLDEST_ETCD_MINOR)),
-    find("kubectl", (version) => Math.abs(getMinor(version, 1) - minor) <= 1),
-    find("kube-controller-manager", (version) => [minor - 1, minor].includes(getMinor(version, 1))),
+    find("etcd", `^${OLDEST_ETCD}`, required?.etcd),
+    find("kubectl", `1.${minor - 1} - 1.${minor + 1}`),
+    find("kube-controller-manager", `1.${minor - 1} - 1.${minor}`),
   ]);
-  if (!etcd) return { reason: `PATH has no etcd ${required?.etcd ?? `3.${OLDEST_ETCD_MINOR} or newer`}` };
+  if (!etcd) return { reason: `PATH has no etcd ${required?.etcd ?? `${OLDEST_ETCD} or newer`}` };
   if (!kubectl) return { reason: `PATH has no kubectl 1.${minor - 1} to 1.${minor + 1}` };
   return {
     found: {

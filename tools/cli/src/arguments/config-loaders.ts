@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { InspectOptions } from "@gatewright/server/config";
-import { findUp } from "./find-up.ts";
+import { up as findUp } from "empathic/find";
 import { readProjectVersions } from "./version.ts";
 
 /** How every command imports a configuration module and the plugin packages of a YAML file. */
@@ -19,7 +19,7 @@ export const configLoaders = {
 /** Returns the tsconfig.json with which to transpile a configuration module, or undefined if Node.js should run it. */
 export function findTsconfig(path: string): string | undefined {
   if (!/\.[cm]?ts$/.test(path) || hasOptedOut(path)) return undefined;
-  return findUp("tsconfig.json", dirname(path));
+  return findUp("tsconfig.json", { cwd: dirname(path) });
 }
 
 /**
@@ -27,7 +27,7 @@ export function findTsconfig(path: string): string | undefined {
  * an enum would work in `gatewright dev`, and then crash the server in the cluster.
  */
 function hasOptedOut(path: string): boolean {
-  const manifest = findUp("package.json", dirname(path));
+  const manifest = findUp("package.json", { cwd: dirname(path) });
   if (manifest === undefined) return false;
   try {
     return JSON.parse(readFileSync(manifest, "utf8")).gatewright?.transpile === false;

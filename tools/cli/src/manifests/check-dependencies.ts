@@ -4,7 +4,7 @@ import { createIssue, type LocatedIssue } from "@gatewright/core/config";
 import { type InspectedConfigFile, listFeatures } from "@gatewright/server/config";
 import { getInstallAdvice } from "@gatewright/server/program";
 import { asObject } from "@gatewright/simulator/unstructured";
-import { findUp } from "../arguments/find-up.ts";
+import { up as findUp } from "empathic/find";
 
 /**
  * Finds keys such as `inspector` whose package would be missing from the project's image. Reads package.json instead of
@@ -12,7 +12,7 @@ import { findUp } from "../arguments/find-up.ts";
  */
 export function checkDependencies({ path, file }: Pick<InspectedConfigFile, "path" | "file">): LocatedIssue[] {
   const features = listFeatures(file);
-  const packageJsonPath = findUp("package.json", dirname(path));
+  const packageJsonPath = findUp("package.json", { cwd: dirname(path) });
   if (features.length === 0 || packageJsonPath === undefined) return [];
   const packageJson = asObject(JSON.parse(readFileSync(packageJsonPath, "utf8")));
   const dependencies = asObject(packageJson["dependencies"]);
