@@ -1,2 +1,3 @@
-/** Lets our tools choose a proxy as kubectl does, without loading an HTTP client. */
+/** Lets our tools choose a proxy as kubectl does, and load an HTTP client only if they need one. */
+export { importUndici } from "./import-undici.ts";
 export { findProxy, normalizeProxyUrl } from "./kubeconfig/proxy.ts";

@@ -1,5 +1,4 @@
-import { findProxy, normalizeProxyUrl } from "@gatewright/kubernetes/proxy";
-import type { ProxyAgent } from "undici";
+import { findProxy, importUndici, normalizeProxyUrl } from "@gatewright/kubernetes/proxy";
 
 /** How long a host can take to respond, and then to send each megabyte. */
 const TIMEOUT_SECONDS = 15;
@@ -50,7 +49,7 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
   const timer = setTimeout(abort, TIMEOUT_SECONDS * 1_000);
   // Follow redirects here, because `NO_PROXY` can apply to only one of the hosts.
   const init = { signal: controller.signal, redirect: "manual" } as const;
-  let dispatcher: ProxyAgent | undefined;
+  let agent: { destroy(): Promise<void> } | undefined;
   let location: string | null;
   try {
     let response: Response;
@@ -58,7 +57,8 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
       response = await fetch(url, init);
     } else {
       const undici = await importUndici();
-      dispatcher = new undici.ProxyAgent(proxy);
+      const dispatcher = new undici.ProxyAgent(proxy);
+      agent = dispatcher;
       response = await undici.fetch(url, { ...init, dispatcher });
     }
     if (response.ok) {
@@ -77,7 +77,7 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
     throw new Error(`${url.origin}${url.pathname}${route}: ${reason?.message || reason?.code}`, { cause });
   } finally {
     clearTimeout(timer);
-    await dispatcher?.destroy();
+    await agent?.destroy();
   }
   return fetchOnce(new URL(location, url), env, read, redirects + 1);
 }
@@ -85,15 +85,4 @@ async function fetchOnce<T>(url: URL, env: NodeJS.ProcessEnv, read: BodyReader<T
 function listCauses(error: unknown): NodeJS.ErrnoException[] {
   // Not `instanceof`, because Jest runs this code in another realm than `fetch`.
   return typeof error === "object" && error !== null ? [error as Error, ...listCauses((error as Error).cause)] : [];
-}
-
-/** Imports undici, and undoes a side effect: it can replace the dispatcher of an older Node.js' built-in `fetch`. */
-async function importUndici(): Promise<typeof import("undici")> {
-  const key = Symbol.for("undici.globalDispatcher.1");
-  // Node.js installs its dispatcher only when a class of `fetch` is first used.
-  if (!(key in globalThis)) void new Headers();
-  const dispatcher: unknown = Reflect.get(globalThis, key);
-  const undici = await import("undici");
-  if (dispatcher !== undefined) Reflect.set(globalThis, key, dispatcher);
-  return undici;
 }
