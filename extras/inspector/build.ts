@@ -2,29 +2,15 @@
  * Bundles the page of the inspector into `dist/page`: `node extras/inspector/build.ts`.
  * The files are embedded in one module, `files.js`, so that they're included when a user bundles a server.
  */
+
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readLicenses } from "@gatewright/ui/licenses";
-import { build, type Plugin } from "esbuild";
+import { withoutNode } from "@gatewright/ui/without-node";
+import { build } from "esbuild";
 
 const source = join(import.meta.dirname, "page");
 const target = join(import.meta.dirname, "dist/page");
-
-/** Drops the unused modules of the other packages, and with them their imports of Node.js. */
-const withoutNode: Plugin = {
-  name: "without-node",
-  setup({ onResolve }) {
-    onResolve({ filter: /^(?:node:|koa$|@koa\/|@peculiar\/|pino$|@prometheus-io\/|reflect-metadata$)/ }, () => ({
-      external: true,
-      sideEffects: false,
-    }));
-    onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir, kind }) => {
-      if (resolveDir.includes("node_modules")) return undefined;
-      // esbuild would write a chunk for a dynamic import even if the code around it is unused.
-      return { path: join(resolveDir, path), sideEffects: false, external: kind === "dynamic-import" };
-    });
-  },
-};
 
 const { metafile, outputFiles } = await build({
   absWorkingDir: import.meta.dirname,
@@ -41,8 +27,6 @@ const { metafile, outputFiles } = await build({
   plugins: [withoutNode],
 });
 const outputs = Object.values(metafile.outputs);
-const nodeImport = outputs.flatMap(({ imports }) => imports).find(({ external }) => external);
-if (nodeImport) throw new Error(`The inspector's page imports ${nodeImport.path}, which needs Node.js.`);
 const inputs = outputs.flatMap((output) => Object.keys(output.inputs)).map((file) => join(import.meta.dirname, file));
 const licenses = readLicenses(inputs);
 // Pairs of a file name and its content.

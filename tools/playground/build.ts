@@ -1,8 +1,10 @@
 /** Writes the playground to `dist/page`: `node tools/playground/build.ts`. The other packages must be built. */
+
 import { createHash } from "node:crypto";
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readLicenses } from "@gatewright/ui/licenses";
+import { withoutNode } from "@gatewright/ui/without-node";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import { readCatalog, readEntrySettings, readRecipes } from "./read-examples.ts";
 import { type Entry, getExample, getModuleName } from "./src/catalog.ts";
@@ -11,12 +13,9 @@ import { initialState } from "./src/state.ts";
 
 const root = import.meta.dirname;
 
-/** Node-only modules that the other packages import. */
-const NODE_ONLY = /^(?:node:|koa$|@koa\/|@kubernetes\/|@peculiar\/|pino$|@prometheus-io\/|reflect-metadata$)/;
-
-/** Substitutes two modules for the browser, and lets esbuild tree-shake the Node-only code of the other packages. */
-const withoutNode: Plugin = {
-  name: "without-node",
+/** Substitutes two modules of the other packages for the browser. */
+const browserModules: Plugin = {
+  name: "browser-modules",
   setup({ onResolve }) {
     onResolve({ filter: /^node:net$/ }, ({ importer }) =>
       importer.endsWith("no-external-ips.js") ? { path: join(root, "src/sandbox/net.ts") } : undefined,
@@ -24,11 +23,6 @@ const withoutNode: Plugin = {
     // Take the CEL evaluator from the libraries, which the page loads only when a review needs them.
     onResolve({ filter: /\/match-conditions\.js$/ }, ({ importer }) =>
       importer.endsWith("match-request.js") ? { path: join(root, "src/sandbox/late-libraries.ts") } : undefined,
-    );
-    onResolve({ filter: NODE_ONLY }, () => ({ external: true, sideEffects: false }));
-    // Mark our own modules as free of side effects, so that the unused ones are dropped with their Node imports.
-    onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
-      resolveDir.includes("node_modules") ? undefined : { path: join(resolveDir, path), sideEffects: false },
     );
   },
 };
@@ -64,15 +58,13 @@ class Bundler {
       minify: true,
       target: "es2023",
       logLevel: "warning",
-      plugins: [createGeneratedModulesPlugin(generators), withoutNode],
+      plugins: [createGeneratedModulesPlugin(generators), browserModules, withoutNode],
       ...options,
       metafile: true,
       // This warning is about files for Node, which are read but not bundled.
       logOverride: { "empty-import-meta": "silent" },
     });
     for (const output of Object.values(metafile.outputs)) {
-      const nodeImport = output.imports.find(({ external }) => external);
-      if (nodeImport) throw new Error(`The playground imports ${nodeImport.path}, which needs Node.`);
       for (const file of Object.keys(output.inputs)) this.inputs.add(join(root, file));
     }
     return outputFiles?.[0]?.text ?? "";
