@@ -1,5 +1,6 @@
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { toApiVersion } from "../k8s/resource.ts";
 import { getAttributes, matchesRule, type RequestAttributes, type Rule } from "../k8s/rule.ts";
 import type { Phase } from "./endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "./loaded-plugin.ts";
@@ -37,8 +38,7 @@ export function matchesInAnyVersion(rule: Rule, attributes: RequestAttributes): 
 }
 
 function formatMismatch(rule: Rule, request: RequestAttributes): string {
-  const toApiVersion = (group = "", version = "") => (group === "" ? version : `${group}/${version}`);
-  const expected = toApiVersion(rule.apiGroups[0], rule.apiVersions[0]);
+  const expected = toApiVersion(rule.apiGroups[0] ?? "", rule.apiVersions[0]);
   return (
     `the API server sent ${request.resource} as ${toApiVersion(request.group, request.version)}, but the plugin ` +
     `selects ${expected}: finish the rollout and run gatewright register, or, in a hand-written registration, ` +
