@@ -24,6 +24,8 @@ const VALID = {
   "packages/server/src/extra.test.ts": 'import "policies";',
   "extras/policies/dist/index.js": "",
   "packages/plugin-a/src/index.ts": 'import "core";',
+  "scripts/entries.ts": "",
+  "tools/cli/src/entries.test.ts": 'import "../../../scripts/entries.ts";',
   "tools/cli/dist/index.js": "",
   "tools/cli/node_modules/library/package.json": "{}",
   "tools/cli/node_modules/library/index.js": "",
@@ -79,6 +81,11 @@ const CASES: [string, string, Record<string, string>][] = [
     { "packages/server/src/a.test.ts": 'async function run() { await using cli = await import("cli"); }' },
   ],
   ["a tool in an extra", "no-tool-in-a-package", { "extras/policies/src/a.test.ts": 'import "cli";' }],
+  [
+    "scripts/ in the build script of a tool",
+    "no-script-in-a-package",
+    { "tools/cli/scripts/build.ts": 'import "../../../scripts/entries.ts";' },
+  ],
   ["an extra in the framework", "no-extra-in-the-framework", { "packages/server/src/extra.ts": 'import "policies";' }],
   ...["dependencies", "optionalDependencies", "peerDependencies"].map((key): (typeof CASES)[number] => [
     `an extra in the ${key} of the framework`,

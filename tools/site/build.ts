@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { buildPlayground } from "@gatewright/playground";
 import { build } from "vitepress";
-import { listEntries } from "../../scripts/entries.ts";
+import { apiEntries } from "./src/api-entries.ts";
 import { readDocuments } from "./src/documents.ts";
 import { createAlertPages, createErrorPages } from "./src/errors-and-alerts.ts";
 import { addExample } from "./src/home-page.ts";
@@ -31,7 +31,7 @@ const pages = [
   createCommandsPage(),
   createConfigurationPage(),
   createDoctorChecksPage(),
-  ...(await createApiPages(listEntries().filter(({ isForUsers }) => isForUsers))),
+  ...(await createApiPages(apiEntries)),
 ];
 for (const { route, markdown } of pages) {
   const file = join(cacheFolder, "pages", `${route}.md`);
