@@ -2,7 +2,7 @@
 
 const SUFFIX = /\/r-([\da-f]{12})$/;
 
-/** @param id - twelve hexadecimal digits @internal */
+/** Appends the ID of a registration record, twelve hexadecimal digits, to a webhook's path. @internal */
 export function addRecordId(path: string, id: string): string {
   return `${path === "/" ? "" : path}/r-${id}`;
 }

@@ -9,7 +9,7 @@ import { findNameConflict, listExisting, readConfigurations } from "../registrat
 import { type Comparison, compareAddresses, compareWebhooks } from "./compare-webhooks.ts";
 import { type DesiredRegistration, type Failure, readCrds } from "./desired-registration.ts";
 
-/** @internal */
+/** How the cluster's webhook configurations differ from the desired ones. @internal */
 export interface RegistrationComparison extends Comparison {
   readonly state: "compared";
   readonly configurations: readonly LiveConfiguration[];

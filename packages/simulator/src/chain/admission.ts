@@ -32,7 +32,7 @@ export interface Admission {
   readonly discarded: readonly string[];
 }
 
-/** @internal */
+/** A call that the admission chain made to a webhook, with its outcome. @internal */
 export interface WebhookCall {
   readonly endpoint: WebhookEndpoint;
   /** The request in the version that the webhook selects, with the changes of earlier webhooks. */

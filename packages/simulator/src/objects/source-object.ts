@@ -31,7 +31,7 @@ export function asKubernetesObject(object: AdmissionObject): KubernetesObject {
   return object as unknown as KubernetesObject;
 }
 
-/** @internal */
+/** Types an object as that of an admission request, without checking it. @internal */
 export function asAdmissionObject(object: KubernetesObject): AdmissionObject {
   return object as unknown as AdmissionObject;
 }
