@@ -7,7 +7,7 @@ import type { ConnectionPools, RequestClass } from "./connection-pools.ts";
 import type { CredentialProvider, Credentials } from "./credentials.ts";
 import { toClusterError, toUnreachableError } from "./errors.ts";
 import { parseObjects } from "./parse-objects.ts";
-import { type Deadline } from "./timeouts.ts";
+import type { Deadline } from "./timeouts.ts";
 
 /** An HTTP request to the API server, without credentials. */
 export interface ApiRequest {

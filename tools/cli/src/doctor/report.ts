@@ -1,4 +1,4 @@
-import { type Paint } from "../terminal/colors.ts";
+import type { Paint } from "../terminal/colors.ts";
 import { oneLine } from "../terminal/escape.ts";
 import { wrap } from "../terminal/wrap.ts";
 import { type Finding, joinExamples, type Location, type Severity, severities } from "./finding.ts";

@@ -1,5 +1,5 @@
 import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
-import { type Paint, type Style } from "../../terminal/colors.ts";
+import type { Paint, Style } from "../../terminal/colors.ts";
 import { oneLine } from "../../terminal/escape.ts";
 import { formatName } from "./list-problems.ts";
 
