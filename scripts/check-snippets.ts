@@ -16,8 +16,10 @@ const OUTPUT_FOLDER = ".cache/snippets";
 /** Matches languages of code blocks that look as if their code was checked, although it is not. */
 const UNCHECKED_LANGUAGE = /^(?:ts\s.*|tsx|typescript|mts|js|jsx|javascript|mjs)\b/;
 
-/** These pages need generated types, or another page's files. Their own tests compile the code in a project. */
-const COMPILED_BY_TESTS = ["docs/tutorial.md", "docs/guides/existing-project.md"];
+/** These snippets need generated types, or another page's files. Their own tests compile the code in a project. */
+const isCompiledByTests = ({ file, code }: Snippet): boolean =>
+  ["docs/tutorial.md", "docs/guides/existing-project.md"].includes(file) ||
+  (file === "docs/guides/test.md" && code.startsWith("// integration.test.ts"));
 
 /** Third-party packages that snippets import, each mapped to a workspace package that has it installed. */
 const LIBRARIES = {
@@ -116,7 +118,7 @@ for (const snippet of readSnippets()) {
   if (UNCHECKED_LANGUAGE.test(snippet.language)) {
     errors.push(`${location}: fence it as \`ts\`, which is checked, or as \`text\`, which is not`);
   }
-  if (snippet.language !== "ts" || COMPILED_BY_TESTS.includes(snippet.file)) continue;
+  if (snippet.language !== "ts" || isCompiledByTests(snippet)) continue;
   try {
     snippetsByPath.set(writeSnippet(snippet), snippet);
   } catch {

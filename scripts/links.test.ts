@@ -39,11 +39,9 @@ describe("the links in the documentation", () => {
     );
     const references = sources.flatMap((file) =>
       // Skip the docs of other projects, such as `fulcio/docs/oid-info.md`. A page of the site ends with `.html`.
-      [
-        ...readFileSync(file, "utf8").matchAll(
-          /(?<=[^\w/]|\.\.\/|main\/|gatewright\/)(docs\/[\w/-]+)\.(?:md|html)(?:#([\w-]+))?/g,
-        ),
-      ].map(([, path, anchor]) => ({ file, page: `${path}.md`, anchor })),
+      [...readFileSync(file, "utf8").matchAll(/(?<!fulcio\/)\b(docs\/[\w/-]+)\.(?:md|html)(?:#([\w-]+))?/g)].map(
+        ([, path, anchor]) => ({ file, page: `${path}.md`, anchor }),
+      ),
     );
     expect(references.map(({ page }) => page)).to.include("docs/uninstalling.md");
     const broken = references.filter(
