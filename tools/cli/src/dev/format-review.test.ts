@@ -52,9 +52,16 @@ describe("formatReview(review, colours)", () => {
     expect(formatReview({ ...review, findings }, false)).to.include(`one (not enforced): ${message}`);
   });
 
-  it("shows the first three changes of a mutator", () => {
+  it("shows the first three changes, with the mutators whose changes were applied", () => {
     const patch = ["a", "b", "c", "d"].map((name) => ({ op: "remove" as const, path: `/${name}` }));
-    const text = formatReview({ ...review, result: "changed", findings: [], patch }, false);
-    expect(text).to.match(/^~ CREATE .* {3}remove \/a, remove \/b, remove \/c, … {3}2 ms\n/);
+    const plugins = [{ name: "one", patch }, { name: "idle" }, { name: "warns", patch }].map((plugin) => ({
+      ...plugin,
+      log: [],
+    }));
+    const findings = [{ plugin: "warns", kind: "change", message: "would change", enforcement: "warn" }];
+    const text = formatReview({ ...review, result: "changed", findings, patch, plugins }, false);
+    expect(text)
+      .to.match(/^~ CREATE /)
+      .and.include("\n    one: remove /a, remove /b, remove /c, …\n");
   });
 });

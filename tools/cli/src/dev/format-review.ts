@@ -46,7 +46,11 @@ function listDetails({ findings, patch, plugins }: RecordedReview): string[] {
   if (patch.length > 0) {
     const changes = patch.slice(0, MAX_CHANGES).map(({ op, path }) => `${op} ${path}`);
     if (patch.length > MAX_CHANGES) changes.push("…");
-    details.push(changes.join(", "));
+    const isApplied = (name: string) => !findings.some(({ plugin, kind }) => plugin === name && kind === "change");
+    const names = plugins
+      .filter(({ name, patch: own }) => own !== undefined && isApplied(name))
+      .map(({ name }) => name);
+    details.push(`${names.join(", ")}: ${changes.join(", ")}`);
   }
   const logLines = plugins.flatMap(({ name, log }) => log.map(({ level, message }) => `${name} ${level}: ${message}`));
   return [...details, ...logLines];
