@@ -58,6 +58,7 @@ function toPage(policy: Policy): string {
   const { name, source, plugin, example } = policy;
   const file = source.slice("src/".length);
   const blocks = [`# ${name}`, `${plugin.definition.description}.`, toConfigBlock(policy)];
+  blocks.push("For a configuration in TypeScript, see [Use a policy](../README.md#use-a-policy).");
   const optionsTable = toOptionsTable(policy);
   if (optionsTable !== undefined) blocks.push(optionsTable);
   if (example.note !== undefined) blocks.push(example.note.trim());
