@@ -27,6 +27,13 @@ nodeVersion: 26.15.1
 # `testing` depends on `server`, whose own tests use `testing`. The published packages have no cycle.
 ignoreWorkspaceCycles: true
 
+# The scripts import these. They can't be in the root's package.json, because npm reads that file to install from a git
+# URL, and rejects `workspace:*`.
+publicHoistPattern:
+  - "@gatewright/test-helpers"
+  - "@gatewright/testing"
+  - create-gatewright
+
 linkWorkspacePackages: true
 # One copy of each workspace package, linked: a built `dist` is seen at once.
 injectWorkspacePackages: false

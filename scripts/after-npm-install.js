@@ -1,0 +1,23 @@
+// Runs after `npm install` in this repository, which npm itself calls in a temporary clone to install from a git URL.
+// It's the `prepublish` script because, unlike `prepare`, neither pnpm nor npx runs that. This file is JavaScript, so
+// that an old Node.js can run it.
+import { spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
+
+function run(command) {
+  if (spawnSync(command, { shell: true, stdio: "inherit" }).status !== 0) process.exit(1);
+}
+
+// npm has installed only the root, and without our lockfile.
+for (const path of ["node_modules", "package-lock.json"]) rmSync(path, { recursive: true, force: true });
+run("npm run -s setup");
+
+// npm sets this variable only for a git dependency, whose `files` it packs next.
+if (process.env._PACOTE_NO_PREPARE_) {
+  // The CLI's dev dependencies add the plugins, and what `gatewright dev` needs. npm drops symlinks and hard links.
+  const layout = "--config.node-linker=hoisted --config.package-import-method=copy";
+  run(`npx --loglevel=error -y -p pnpm@12.31.0 pnpm --filter=gatewright deploy --trust-lockfile ${layout} bundle`);
+  // The pinned Node.js would replace the user's own in all their scripts. npm doesn't download it, because it's listed
+  // in `bundleDependencies`, and can't pack it once it's gone.
+  rmSync("node_modules", { recursive: true });
+}
