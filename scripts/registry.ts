@@ -4,8 +4,8 @@
  */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import type { Server } from "node:http";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -14,6 +14,12 @@ import { runServer } from "verdaccio";
 import { packPackages } from "./pack-packages.ts";
 
 const run = promisify(execFile);
+
+/** Matches `koa` in `/koa/-/koa-3.0.0.tgz`, but nothing in the registry's own paths, such as `/-/ping`. */
+const PACKAGE_IN_PATH = /(?<=^\/)(?:@[^/]+\/)?\w[\w.-]*/;
+
+/** These never come from another registry, where a stranger can own them. */
+const OUR_PACKAGE = /^(?:@gatewright\/|(?:create-)?gatewright$)/;
 
 export interface Registry {
   readonly url: string;
@@ -28,18 +34,21 @@ export interface Registry {
 export async function startRegistry(): Promise<Registry> {
   const { stdout: upstream } = await run("npm", ["config", "get", "registry"]);
   const storage = mkdtempSync(join(tmpdir(), "gatewright-registry-"));
-  const openAccess = { access: "$all", publish: "$anonymous" };
-  const server: Server = await runServer({
+  const verdaccio: Server = await runServer({
     storage,
     self_path: storage,
-    uplinks: { upstream: { url: upstream.trim(), maxage: "1d" } },
-    packages: {
-      "{create-,}gatewright": openAccess,
-      "@gatewright/*": openAccess,
-      "**": { ...openAccess, proxy: "upstream" },
-    },
+    uplinks: {},
+    packages: { "**": { access: "$all", publish: "$anonymous" } },
     max_body_size: "100mb",
     log: { type: "stdout", format: "pretty", level: "fatal" },
+  });
+  // Redirect downloads of other packages, so that npm can use its cache. Verdaccio's proxy would fetch them all again.
+  const server = createServer((request, response) => {
+    const { method, url = "" } = request;
+    const name = PACKAGE_IN_PATH.exec(url.replace(/%2f/i, "/"))?.[0];
+    const isLocal = name === undefined || OUR_PACKAGE.test(name) || existsSync(join(storage, name));
+    if (method !== "GET" || isLocal) verdaccio.emit("request", request, response);
+    else response.writeHead(307, { location: upstream.trim().replace(/\/$/, "") + url }).end();
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
