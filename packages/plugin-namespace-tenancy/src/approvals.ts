@@ -24,7 +24,10 @@ type SharedContext = Pick<Context, "cluster" | "config" | "state">;
 /** Limits on pending approvals, which take memory and which users can pile up with writes that fail. */
 const MAX_PENDING = { perUser: 100, total: 2_000 };
 
-/** Pending approvals that each owner can have regardless of those limits, so that other users can't lock them out. */
+/**
+ * Pending approvals that each owner can have regardless of those limits, so that other users can't lock them out.
+ * A tenant could exhaust the total with ServiceAccounts.
+ */
 const RESERVED_PER_OWNER = 3;
 
 /** Maximum length of a creator, in characters. The server accepts no review with a longer username. */

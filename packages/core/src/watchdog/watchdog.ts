@@ -96,7 +96,8 @@ function assertSupported(): void {
 
 /**
  * Creates the function that handles the samples of one stall. It runs on top of the blocking code, and returns whether
- * V8 must terminate that code.
+ * V8 must terminate that code. The application's logger and source maps must wait until after the termination, because
+ * they can run regular expressions. `exit` listeners can run here, because the interrupted code never resumes.
  */
 function createSampleHandler(readStack: () => Stack): SampleHandler {
   const cpuMsByCall = new Map<TerminableCall | undefined, number>();
