@@ -105,7 +105,8 @@ export interface Cluster<Kept = Record<never, never>> {
    * Returns the value that `reads` keeps for an object, or undefined if there is none.
    *
    * Reads from the cache, and falls back to the API server on a cache miss or while the watch is down. With `names` in
-   * `reads`, a missing object is only looked up once. With `cache: false`, every call goes to the API server.
+   * `reads`, a missing object is only looked up once. Otherwise, each request for it costs an API call. With
+   * `cache: false`, every call goes to the API server.
    *
    * @param name - can be undefined, such as the namespace of a request for a cluster-scoped object
    * @param options - required if `Scopes` lists the resource as namespaced. With `ownNamespace`, pass

@@ -41,7 +41,7 @@ type ConvertedFields<T> = T extends readonly (infer Item)[]
     ? { readonly [K in keyof T]: ConvertedField<T[K]> }
     : T;
 
-/** Server-side apply removes fields, and leaves null if it removes all members of an object or a list. */
+/** Server-side apply removes a field manager's fields, and leaves null if that empties an object or a list. */
 type ConvertedField<T> = ConvertedFields<T> | undefined | (T extends object ? null : never);
 
 /**

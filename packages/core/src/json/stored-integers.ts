@@ -1,4 +1,7 @@
-/** Carries the exact digits of large integers from the objects that the API server sent to those that it gets back. */
+/**
+ * Carries the exact digits of large integers from the objects that the API server sent to those that it gets back. The
+ * sources are `cluster`, a reconciler's object and an admission request.
+ */
 import { ClusterError } from "../errors.ts";
 import { copyShallow } from "./clone.ts";
 import { type IntegerDigits, isLargeInteger, isRawJSON, rawJSON, replaceIntegers } from "./exact-integers.ts";

@@ -79,7 +79,8 @@ export interface AdmitOptions {
 
 /**
  * Runs an admission request through webhooks the way kube-apiserver does, without needing an API server. It uses the
- * same code as the webhook server, apart from HTTP and TLS.
+ * same code as the webhook server, apart from HTTP and TLS. Each call sets up and closes the plugins, unless you pass a
+ * pipeline.
  *
  * A webhook is only called if its registration matches the request. For example, `kube-system` is excluded by default.
  * Webhooks receive the object with defaults applied, including a Pod's service account token volume. Validating
