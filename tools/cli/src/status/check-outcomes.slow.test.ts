@@ -73,7 +73,7 @@ describe("checkOutcomes(log, pods), with the log of a real server", () => {
   for (const [name, , , status, counts] of CASES) {
     it(`reports a plugin that ${name.replaceAll("-", " ")}`, () => {
       const lines = log.split("\n").filter((line) => line.includes(`"${name}"`));
-      expect(checkOutcomes(lines.join("\n"), [])).to.deep.equal([
+      expect(checkOutcomes(lines.join("\n"), new Map())).to.deep.equal([
         { subject: "last hour", status, details: `${name}: ${counts}` },
       ]);
     });

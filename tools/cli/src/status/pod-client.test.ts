@@ -57,6 +57,18 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
     expect(await readLog({ waiting: { reason: "CrashLoopBackOff" } })).to.equal("old");
   });
 
+  it("finds the time of the oldest line in a log", async () => {
+    server.on("request", ({ url = "" }, response) => {
+      response.setHeader("Content-Type", "text/plain");
+      const isOldestLine = url.includes("timestamps=true") && !url.includes("sinceSeconds");
+      response.end(isOldestLine && url.includes("/pods/a/") ? '2027-01-08T10:00:00.123456789Z {"level":3' : "");
+    });
+    const client = await connectToPods({ cwd: folder.path() }, { kubeconfig: "kubeconfig" });
+    const findLogStart = (name: string) => client.findLogStart({ metadata: { name, namespace: "b" } });
+    expect(await findLogStart("a")).to.deep.equal(new Date("2027-01-08T10:00:00.123Z"));
+    expect(await findLogStart("silent")).to.equal(undefined);
+  });
+
   for (const [what, status, body, expected] of [
     ["the message of a Status", 403, '{"kind": "Status", "message": "User \\"a\\" \\u0026 b"}', 'User "a" & b'],
     ["a body that is not JSON", 502, "no upstream\n", "no upstream"],

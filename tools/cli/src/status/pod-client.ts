@@ -8,6 +8,7 @@ import { loadKubeConfig } from "@gatewright/kubernetes/kubeconfig";
 import {
   ApiException,
   CoreV1Api,
+  type CoreV1ApiReadNamespacedPodLogRequest,
   type KubeConfig,
   Observable,
   type ObservableMiddleware,
@@ -38,6 +39,8 @@ export interface PodClient {
   list(namespace: string, labelSelector: string): Promise<V1Pod[]>;
   /** Returns the newest log lines of the last hour, including those from before the last restart. */
   readLog(pod: V1Pod): Promise<string>;
+  /** Returns the time of the oldest line that `readLog` could return, whatever its age. Undefined for an empty log. */
+  findLogStart(pod: V1Pod): Promise<Date | undefined>;
   /** Sends a GET through a port forward, and returns the body, whatever the status. `path` has no leading slash. */
   get(pod: V1Pod, port: PortName, path: string): Promise<string>;
   /** Returns the certificates that the Pod sends to callers of `host`, as PEM. */
@@ -120,6 +123,7 @@ export async function connectToPods(
     list: async (namespace, labelSelector) =>
       (await withReadableError(api.listNamespacedPod({ namespace, labelSelector }))).items,
     readLog: (pod) => readLog(api, pod, timeoutMs),
+    findLogStart: (pod) => findLogStart(api, pod, timeoutMs),
     get: (pod, port, path) => withPort(pod, port, (connection) => sendGet(connection, port, path)),
     readChain: (pod, host) => withPort(pod, "https", (connection) => readChain(connection, host)),
     connect: (pod, port) => forwardPort(config, pod, port, timeoutMs),
@@ -187,29 +191,41 @@ function isRefused(message: string): boolean {
 }
 
 async function readLog(api: CoreV1Api, pod: V1Pod, timeoutMs: number): Promise<string> {
-  const container = findServerContainer(pod)?.name ?? "";
-  const query = { ...getNameAndNamespace(pod), container, sinceSeconds: LOG_SECONDS, tailLines: MAX_LOG_LINES };
-  const read = (options: { previous: boolean }) => {
-    const { signal, clear } = startTimeout(timeoutMs);
-    const timeout: ObservableMiddleware = {
-      pre(context) {
-        context.setSignal(signal);
-        return new Observable(Promise.resolve(context));
-      },
-      // Limit only the wait for the headers, because a large log can take long to download.
-      post(context) {
-        clear();
-        return new Observable(Promise.resolve(context));
-      },
-    };
-    const pending = api.readNamespacedPodLog({ ...query, ...options }, { middleware: [timeout] });
-    return withReadableError(pending).finally(clear);
-  };
+  const read = (previous: boolean) => requestLog(api, pod, { previous, sinceSeconds: LOG_SECONDS }, timeoutMs);
   const { state, lastState } = getContainerStatus(pod);
   // While a container is waiting to restart, its current log is the previous one, so don't read it twice.
-  if (!lastState?.terminated?.containerID || state?.waiting) return read({ previous: false });
-  const logs = await Promise.all([read({ previous: true }), read({ previous: false })]);
+  if (!lastState?.terminated?.containerID || state?.waiting) return read(false);
+  const logs = await Promise.all([read(true), read(false)]);
   return logs.join("\n");
+}
+
+async function findLogStart(api: CoreV1Api, pod: V1Pod, timeoutMs: number): Promise<Date | undefined> {
+  // The kubelet puts the time and a space before each line.
+  const [time] = (await requestLog(api, pod, { timestamps: true, limitBytes: 64 }, timeoutMs)).split(" ");
+  return time ? new Date(time) : undefined;
+}
+
+function requestLog(
+  api: CoreV1Api,
+  pod: V1Pod,
+  options: Partial<CoreV1ApiReadNamespacedPodLogRequest>,
+  timeoutMs: number,
+): Promise<string> {
+  const container = findServerContainer(pod)?.name ?? "";
+  const { signal, clear } = startTimeout(timeoutMs);
+  const timeout: ObservableMiddleware = {
+    pre(context) {
+      context.setSignal(signal);
+      return new Observable(Promise.resolve(context));
+    },
+    // Limit only the wait for the headers, because a large log can take long to download.
+    post(context) {
+      clear();
+      return new Observable(Promise.resolve(context));
+    },
+  };
+  const query = { ...getNameAndNamespace(pod), container, tailLines: MAX_LOG_LINES, ...options };
+  return withReadableError(api.readNamespacedPodLog(query, { middleware: [timeout] })).finally(clear);
 }
 
 function sendGet(connection: Duplex, port: PortName, path: string): Promise<string> {
