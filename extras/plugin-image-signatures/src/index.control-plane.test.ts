@@ -73,6 +73,12 @@ describe("image-signatures with cosign and a registry", () => {
       expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
     });
 
+    it("writes the implied tag latest, from which a restarted server learns the digest", async () => {
+      await crane("tag", "web:bundle", "latest");
+      const { object, status } = await admit([createPlugin()], creates(toPod(web)));
+      expect(getDenialOrImage(object, status?.message)).to.equal(`${web}:latest@${digests.bundle}`);
+    });
+
     it("finds a bundle by the referrers API", async () => {
       // crane's registry lacks this API, so cosign stored the same list under a tag.
       const tag = digests.bundle.replace(":", "-");

@@ -47,7 +47,15 @@ describe("image-signatures without a registry", () => {
   });
 
   it("rejects image IDs, and references that are unsafe in a URL", () => {
-    const references = ["sha256:4bc6", "4bc60a1e", "a.io/../b", "a.io/b?c", "a.io/b:1?c", "a.io/b@sha512:00"];
+    const references = [
+      "sha256:4bc6",
+      "4bc60a1e",
+      "a.io/../b",
+      "a.io/b?c",
+      "a.io/b:1?c",
+      "a.io/b:1:2",
+      "a.io/b@sha512:00",
+    ];
     expect(references.filter(toVerifiableImage)).to.deep.equal([]);
   });
 

@@ -34,10 +34,14 @@ describe("parseImage(image)", () => {
   }
 
   it("parses a placeholder in a template", () => {
-    expect(parseImage("quay.io/IMAGE:$(TAG)")).to.include({ registry: "quay.io", repository: "IMAGE", tag: "$(TAG)" });
+    expect(parseImage("quay.io/IMAGE:${TAG:-1.2}")).to.include({
+      registry: "quay.io",
+      repository: "IMAGE",
+      tag: "${TAG:-1.2}",
+    });
   });
 
-  for (const image of [digest, "sha256:4bc6", "4bc60a1e", "", "nginx:latest:1", `web@${digest}@${digest}`, [["web"]]]) {
+  for (const image of [digest, "sha256:4bc6", "4bc60a1e", "", [["web"]]]) {
     it(`returns undefined for ${JSON.stringify(image).slice(0, 20)}`, () => {
       expect(parseImage(image as string)).to.equal(undefined);
     });

@@ -22,7 +22,7 @@ const DOCKER_HUB_ALIAS = /^((index|registry-1|registry)\.docker\.io|registry\.hu
  * Splits an image reference as a container runtime does, and resolves Docker Hub's short names and aliases. It doesn't
  * check the characters of each part, so that a template's placeholder parses. No kubelet starts an invalid image.
  *
- * @returns undefined if the reference is malformed, or could be an image ID such as `sha256:4bc6…` or `4bc6`. An ID
+ * @returns undefined if the reference is empty, or could be an image ID such as `sha256:4bc6…` or `4bc6`. An ID
  * selects an image that is already on the node, from any registry
  * @example
  * parseImage("nginx"); // { registry: "docker.io", repository: "library/nginx", tag: "latest", digest: undefined }
@@ -31,15 +31,19 @@ export function parseImage(image: string): ImageReference | undefined {
   // A forged review can have nested lists here, which take quadratic time to convert to text.
   if (typeof image !== "string" || IMAGE_ID.test(image)) return undefined;
   // The rules are those of splitDockerDomain in github.com/distribution/reference/normalize.go.
-  const [name = "", digest, secondDigest] = image.split("@", 3);
+  const [name, digest] = splitAtFirst(image, "@");
   const slash = name.indexOf("/");
   const hasRegistry = slash !== -1 && REGISTRY_COMPONENT.test(name.slice(0, slash));
   const registry = hasRegistry ? normalizeRegistry(name.slice(0, slash)) : "docker.io";
   const path = hasRegistry ? name.slice(slash + 1) : name;
   const isOfficial = registry === "docker.io" && !path.includes("/");
-  const [repository = "", tag, secondTag] = (isOfficial ? `library/${path}` : path).split(":", 3);
-  if (secondDigest !== undefined || secondTag !== undefined) return undefined;
+  const [repository, tag] = splitAtFirst(isOfficial ? `library/${path}` : path, ":");
   return { registry, repository, tag: tag ?? (digest === undefined ? "latest" : undefined), digest };
+}
+
+function splitAtFirst(text: string, separator: string): [before: string, after?: string] {
+  const index = text.indexOf(separator);
+  return index === -1 ? [text] : [text.slice(0, index), text.slice(index + 1)];
 }
 
 /** Returns the canonical name of a registry, such as `quay.io` for `Quay.io.:443`. */
