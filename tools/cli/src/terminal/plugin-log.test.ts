@@ -1,3 +1,6 @@
+import { definePlugin } from "@gatewright/core";
+import { createPipeline } from "@gatewright/core/review";
+import { admit, creates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
@@ -7,11 +10,26 @@ describe("createPluginLogger(terminal): Logger", () => {
   // Like the errors of axios, which have the whole request.
   const error = Object.assign(new Error("status code 403"), { config: { data: "SECRET" } });
 
-  it("prints the same line of two requests once, without the fields of a request", () => {
+  it("prints the same line of two requests once, with the plugin's own fields but not the request's", async () => {
     const terminal = createTestTerminal();
-    const log = createPluginLogger(terminal).child({ plugin: "a" });
-    for (const name of ["web", "db"]) log.child({ uid: name, name }).warn({ host: "scanner" }, "down");
-    expect(terminal.err()).to.equal("a warn: down  host=scanner\n");
+    const plugin = definePlugin({
+      name: "a",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ uid }, { log }) {
+          log.warn({ uid, user: "scanner" }, "down");
+          log.child({ uid: 1000, name: "app" }).warn("bad user");
+        },
+      },
+    });
+    const webhooks = { "a.example.com": { plugins: [plugin()] } };
+    const pipeline = await createPipeline({ webhooks, log: createPluginLogger(terminal) });
+    for (const name of ["web", "db"]) {
+      const pod = { apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { containers: [{ name, image: name }] } };
+      await admit(pipeline, creates(pod));
+    }
+    await pipeline.close();
+    expect(terminal.err()).to.equal("a warn: down  user=scanner\na warn: bad user  name=app\n");
   });
 
   const calls = {

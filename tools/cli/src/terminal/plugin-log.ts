@@ -8,6 +8,17 @@ import type { Terminal } from "./terminal.ts";
 /** Maximum number of warnings, and of errors, that are printed for each plugin. */
 const MAX_LINES = 20;
 
+const REQUEST_FIELDS = new Set([
+  "user",
+  "operation",
+  "resource",
+  "namespace",
+  "name",
+  "workload",
+  "dryRun",
+  "fromPodTemplate",
+]);
+
 /**
  * Returns a logger that prints the warnings and errors of plugins on standard error. Duplicates are printed once,
  * because a plugin whose service is down logs the same error for each object.
@@ -35,7 +46,7 @@ function createLogger(
     (level: "warn" | "error"): Logger["error"] =>
     (...args: unknown[]) => {
       const { fields, message } = parseArguments(args);
-      const { plugin, webhook: _webhook, ...details } = { ...fields, ...bindings };
+      const { plugin, webhook: _webhook, uid: _uid, ...details } = { ...fields, ...bindings };
       // Skip lines without a plugin, which are about the connection to the cluster.
       if (typeof plugin !== "string") return;
       const prefix = `${plugin} ${level}`;
@@ -47,10 +58,16 @@ function createLogger(
     info() {},
     warn: createLogMethod("warn"),
     error: createLogMethod("error"),
-    // Leave out the fields that identify a request, because they would make each line unique.
-    child: (fields) => createLogger("uid" in fields ? bindings : { ...bindings, ...fields }, print),
+    child: (fields) => createLogger({ ...bindings, ...withoutRequest(fields) }, print),
     isLevelEnabled: (level) => level === "warn" || level === "error",
   };
+}
+
+/** Leaves out the fields with which `context.log` identifies a request, because they would make each line unique. */
+function withoutRequest(fields: object): object {
+  // A line can replace some of them with its own.
+  if (!["user", "operation", "resource"].some((key) => key in fields)) return fields;
+  return Object.fromEntries(Object.entries(fields).filter(([key]) => !REQUEST_FIELDS.has(key)));
 }
 
 /** Parses pino-style arguments: optional fields or an error, followed by a format string and its values. */
