@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import { ConfigurationError, type ErrorCode } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
 import { getDefaultExport, importUrl } from "../plugins/import-module.ts";
+import { getInstallAdvice } from "../plugins/install-advice.ts";
 import { getTypeScriptAdvice } from "../plugins/typescript-advice.ts";
 import { type Declaration, getDeclaration } from "./define-config.ts";
 
@@ -41,6 +42,11 @@ export async function importConfig(path: string, findTranspiler?: FindTranspiler
     const { name, issues } = (error ?? {}) as ConfigurationError;
     if (name === "ConfigurationError") throw new ConfigurationError(issues, path);
     const reason = describeError(error).replaceAll("\n", " ");
+    const [, missing] = /Cannot find (?:package|module) '(@gatewright\/[\w-]+)'/.exec(reason) ?? [];
+    if (missing !== undefined) {
+      const message = `imports ${missing}, which is not installed in this project: ${getInstallAdvice(missing)}`;
+      throw createError("GW_CONFIG_IMPORT", message);
+    }
     const advice = importTranspiled === undefined ? getTypeScriptAdvice(path, error) : TRANSPILER_ADVICE;
     throw createError("GW_CONFIG_IMPORT", `cannot be imported: ${reason}${advice}`);
   }

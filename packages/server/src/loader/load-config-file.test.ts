@@ -126,6 +126,12 @@ webhooks:
     expect(await rejected(".")).to.match(/cannot be read: EISDIR.* \[GW_CONFIG_UNREADABLE\]$/);
   });
 
+  it("says how to install a package of ours that a configuration imports", async () => {
+    const files = await makeFolder({ "a.config.mjs": 'import "@gatewright/absent";' });
+    const [message] = await getConfigError(loadConfigFile(join(files, "a.config.mjs")), files);
+    expect(message).to.match(/imports @gatewright\/absent, which is not installed in this project: .*npm .*absent/);
+  });
+
   it("reports the minimum content for a file that is empty or not a map", async () => {
     expect(await rejection("# a comment\n")).to.deep.equal([
       "gatewright.yaml: is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } } [GW_CONFIG_INVALID]",
