@@ -31,8 +31,10 @@ export function normalizeHost(host: string): string {
 
 /** Returns an image whose signature can be checked, with `normalizeHost` applied. Returns undefined for any other. */
 export function toVerifiableImage(reference: string): ImageReference | undefined {
+  // A forged review can have nested lists here, which take quadratic time to convert to text.
+  if (typeof reference !== "string" || reference.length > MAX_REFERENCE_LENGTH) return undefined;
   const image = parseImage(reference);
-  if (image === undefined || reference.length > MAX_REFERENCE_LENGTH) return undefined;
+  if (image === undefined) return undefined;
   const { tag, digest } = image;
   if (!REPOSITORY.test(image.repository)) return undefined;
   if ((tag !== undefined && !TAG.test(tag)) || (digest !== undefined && !DIGEST.test(digest))) return undefined;

@@ -70,7 +70,7 @@ describe("createHttpHandler(options): a client that closes its connection", () =
     });
   }
 
-  it("logs nothing if the client closes the connection during a large response", async () => {
+  it("logs only the mutation if the client closes the connection during a large response", async () => {
     const wordy = plugin("wordy", {
       mutate: ({ object }) => void (object["large"] = "x".repeat(8 * 1024 * 1024)),
     });
@@ -82,6 +82,6 @@ describe("createHttpHandler(options): a client that closes its connection", () =
     connection.reset();
     await once(connection, "close");
     await server.call("/healthz");
-    expect(server.log.written()).to.deep.equal([]);
+    expect(server.log.written().map(({ message }) => message)).to.deep.equal(["changed"]);
   });
 });

@@ -41,9 +41,9 @@ describe("parseImage(image)", () => {
     });
   });
 
-  for (const image of [digest, "sha256:4bc6", "4bc60a1e", "", [["web"]]]) {
+  for (const image of [digest, "sha256:4bc6", "4bc60a1e", ""]) {
     it(`returns undefined for ${JSON.stringify(image).slice(0, 20)}`, () => {
-      expect(parseImage(image as string)).to.equal(undefined);
+      expect(parseImage(image)).to.equal(undefined);
     });
   }
 });

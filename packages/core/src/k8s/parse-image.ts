@@ -10,8 +10,8 @@ export interface ImageReference {
   readonly digest: string | undefined;
 }
 
-/** The ID of an image on a node, or a prefix of it. */
-const IMAGE_ID = /^sha256:|^[a-f\d]*$/;
+/** The ID of an image on a node without `sha256:`, or a prefix of it. */
+const BARE_IMAGE_ID = /^[a-f\d]*$/;
 /** A first path component that names a registry, as opposed to a Docker Hub user. */
 const REGISTRY_COMPONENT = /^localhost$|[.:A-Z]/;
 /** Captures a dotted hostname without its trailing dot, and the port without leading zeros. */
@@ -28,8 +28,7 @@ const DOCKER_HUB_ALIAS = /^((index|registry-1|registry)\.docker\.io|registry\.hu
  * parseImage("nginx"); // { registry: "docker.io", repository: "library/nginx", tag: "latest", digest: undefined }
  */
 export function parseImage(image: string): ImageReference | undefined {
-  // A forged review can have nested lists here, which take quadratic time to convert to text.
-  if (typeof image !== "string" || IMAGE_ID.test(image)) return undefined;
+  if (image.startsWith("sha256:") || BARE_IMAGE_ID.test(image)) return undefined;
   // The rules are those of splitDockerDomain in github.com/distribution/reference/normalize.go.
   const [name, digest] = splitAtFirst(image, "@");
   const slash = name.indexOf("/");
