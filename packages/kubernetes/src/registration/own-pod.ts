@@ -38,7 +38,7 @@ export async function getReplicaError(
  * Rejects a workload other than the server's Deployment, because its replicas would mistake every shutdown for an
  * uninstall, and delete the webhooks. Skips the check if a read fails.
  *
- * @throws ConfigurationError if the Pod has another controller, and the Deployment is missing or Argo Rollouts runs it
+ * @throws ConfigurationError if the Pod has another controller, and the Deployment is missing or has been taken over
  */
 export async function checkWorkload(
   connection: Pick<ClusterConnection, "get">,
@@ -53,12 +53,15 @@ export async function checkWorkload(
   ]).catch(() => []);
   const controller = getControllerName(ownPod);
   if (controller === undefined) return;
-  const labels = ownPod?.metadata?.labels ?? {};
+  const { labels = {}, annotations = {} } = ownPod?.metadata ?? {};
   // A replica's Deployment is missing after `kubectl delete --cascade=orphan`, and during a restore.
   if (controller === `${deployment}-${labels["pod-template-hash"]}`) return;
-  const isArgoRollout = labels["rollouts-pod-template-hash"] !== undefined;
-  if (liveDeployment !== undefined && !isArgoRollout) return;
-  const reason = isArgoRollout ? `Pod ${pod} belongs to an Argo Rollout` : `Deployment ${installation} does not exist`;
+  // Argo Rollouts and Flagger run a copy of the Deployment's Pod template, and scale the Deployment to 0.
+  let reason: string;
+  if ("rollouts-pod-template-hash" in labels) reason = `Pod ${pod} belongs to an Argo Rollout`;
+  else if ("flagger-id" in annotations) reason = `Pod ${pod} belongs to Flagger's copy of one`;
+  else if (liveDeployment === undefined) reason = `Deployment ${installation} does not exist`;
+  else return;
   const message =
     `automatic registration requires the server to run in a Deployment, but ${reason}: ` +
     "set deployment.name to the Deployment that runs this server and update the RBAC rules, " +

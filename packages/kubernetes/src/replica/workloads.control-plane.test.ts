@@ -119,6 +119,15 @@ describe("the server's workload, with real controllers and the generated RBAC ru
     });
   }
 
+  it("rejects Flagger's primary Deployment, unless deployment.name names it", async () => {
+    await createWorkload("Deployment", "gatewright", { replicas: 0 });
+    await createWorkload("Deployment", "gatewright-primary", {}, { app: "a-primary" });
+    const pod = await waitForPod();
+    await kubectl(["annotate", "pod", pod, "flagger-id=5d4"]);
+    await expectRejection({}, "Flagger");
+    await start(pod, { deployment: { name: "gatewright-primary" } });
+  });
+
   it("starts in its own Deployment, even with Argo's label", async () => {
     await grant();
     await createWorkload("Deployment", "gatewright", {}, { "rollouts-pod-template-hash": "5d4" });
