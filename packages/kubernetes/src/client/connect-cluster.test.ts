@@ -1,3 +1,4 @@
+import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -6,6 +7,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { promisify } from "node:util";
 import type { GatewrightError } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { expect } from "chai";
@@ -61,6 +63,16 @@ describe("connectCluster({ kubeconfig })", () => {
       expect(lastAuthorization).to.equal(header);
     });
   }
+
+  it("doesn't load client-node for a token", async () => {
+    const kubeconfig = await writeKubeconfig(folder, { cluster: clusterEntry(), user: { token: "abc" } });
+    const script = `import { registerHooks } from "node:module";
+      registerHooks({ resolve: (name, context, next) => (console.log(name), next(name, context)) });
+      const { connectCluster } = await import("${import.meta.resolve("../../dist/client/connect-cluster.js")}");
+      await (await connectCluster({ kubeconfig: process.argv[1] })).close();`;
+    const { stdout } = await promisify(execFile)(process.execPath, ["--eval", script, kubeconfig]);
+    expect(stdout.split("\n")).to.include("undici").and.not.include("@kubernetes/client-node");
+  });
 
   it("reads the kubeconfig again after a 401, warns once if it is invalid, and keeps the context", async () => {
     const kubeconfig = join(folder, "changing");

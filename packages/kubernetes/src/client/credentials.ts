@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { type ConnectionOptions, createSecureContext } from "node:tls";
 import type { Logger } from "@gatewright/core";
 import { createRepeatFilter } from "@gatewright/core/diagnostics";
+import { readToken } from "../kubeconfig/authenticator.ts";
 import { LOGIN_TIMEOUT_MS } from "../kubeconfig/exec-plugin.ts";
 import { createClusterConfigError, getErrorMessage } from "./errors.ts";
-import { type Login, readToken, TEST_ADVICE } from "./kubeconfig.ts";
+import { type Login, TEST_ADVICE } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
 /** Token and certificate files are read again once the credentials are this old. */

@@ -1,18 +1,16 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import type { OutgoingHttpHeaders } from "node:http";
-import type { RequestOptions } from "node:https";
 import { homedir } from "node:os";
 import { delimiter, dirname, join, resolve, sep } from "node:path";
 import { isatty } from "node:tty";
 import { parse } from "yaml";
-import { type ClusterEntry, findEntryError, getActiveExec, type UserEntry } from "../kubeconfig/entries.ts";
-import { type ExecOptions, getExecCredentials } from "../kubeconfig/exec-plugin.ts";
+import { type Authenticator, createAuthenticator } from "../kubeconfig/authenticator.ts";
+import { type ClusterEntry, findEntryError, type UserEntry } from "../kubeconfig/entries.ts";
 import { findProxy, normalizeProxyUrl } from "../kubeconfig/proxy.ts";
 import { createClusterConfigError, getErrorMessage } from "./errors.ts";
 
 /** An API server and a user, from a kubeconfig or the Pod's service account. */
-export interface Login {
+export interface Login extends Authenticator {
   /** Describes the login in messages, such as `context "dev" of ~/.kube/config`. */
   readonly description: string;
   /** The context's name. Undefined for a service account. */
@@ -23,16 +21,6 @@ export interface Login {
   readonly namespace: string;
   readonly server: string;
   readonly proxyUrl?: string | undefined;
-  /** Whether `authenticate` may wait for a person, who can take any time. */
-  readonly mayPrompt?: boolean;
-  /** Whether `authenticate` runs an exec plugin, which has its own timeout. */
-  readonly hasExecPlugin?: boolean;
-  /**
-   * Returns the current headers and TLS options. Reads files, and runs an exec plugin if necessary.
-   *
-   * @param ignoreCache - runs the exec plugin even if its last credentials haven't expired
-   */
-  authenticate(ignoreCache?: boolean): Promise<RequestOptions>;
 }
 
 /**
@@ -132,84 +120,6 @@ export async function prefersHomeKubeconfig(): Promise<boolean> {
 /** Like kubectl, assumes HTTP if a server has no scheme. */
 function toServerUrl(server: string): string {
   return (server.includes("://") ? server : `http://${server}`).replace(/\/$/, "");
-}
-
-/** Implements the part of `Login` that gets the credentials. */
-async function createAuthenticator(
-  cluster: ClusterEntry,
-  user: UserEntry,
-  isAttended: boolean,
-): Promise<Pick<Login, "authenticate" | "mayPrompt" | "hasExecPlugin">> {
-  // Like kubectl, never send credentials without TLS.
-  if (cluster.server?.startsWith("http:")) {
-    return { authenticate: async () => ({ headers: toImpersonationHeaders(user) }) };
-  }
-  // Import lazily: this takes a second and 90 MB, and a server that uses its service account doesn't need it.
-  const { KubeConfig } = await import("@kubernetes/client-node");
-  // `KubeConfig` handles certificates, tokens, passwords and OpenID Connect.
-  const config = new KubeConfig();
-  config.loadFromString(
-    JSON.stringify({
-      clusters: [{ name: "selected", cluster }],
-      users: [{ name: "selected", user: { ...user, exec: undefined, as: undefined } }],
-      contexts: [{ name: "selected", context: { cluster: "selected", user: "selected" } }],
-      "current-context": "selected",
-    }),
-  );
-  const hasExecPlugin = getActiveExec(user) !== undefined;
-  return {
-    hasExecPlugin,
-    mayPrompt: hasExecPlugin && isAttended,
-    async authenticate(ignoreCache = false) {
-      const options: RequestOptions = { headers: toImpersonationHeaders(user) };
-      await config.applyToHTTPSOptions(options);
-      const { token, ...tls } = await readRotatingCredentials(cluster, user, { isAttended, ignoreCache });
-      return {
-        ...options,
-        ...tls,
-        headers: { ...(options.headers as OutgoingHttpHeaders), ...(token && { Authorization: `Bearer ${token}` }) },
-      };
-    },
-  };
-}
-
-/** Returns the credentials from the user's `tokenFile` or exec plugin. */
-async function readRotatingCredentials(
-  cluster: ClusterEntry,
-  user: UserEntry,
-  execOptions: ExecOptions,
-): Promise<{ token?: string | undefined; cert?: string; key?: string | undefined }> {
-  if (user.tokenFile) {
-    // Like kubectl, prefer the file, but fall back to the token in the kubeconfig.
-    const reading = readToken(user.tokenFile);
-    return { token: await (user.token ? reading.catch(() => user.token) : reading) };
-  }
-  const exec = getActiveExec(user);
-  if (exec === undefined) return {};
-  const {
-    token,
-    clientCertificateData: cert,
-    clientKeyData: key,
-  } = await getExecCredentials(exec, cluster, execOptions);
-  return cert ? { token, cert, key } : { token };
-}
-
-export async function readToken(file: string): Promise<string> {
-  // The file may end with a newline, which is invalid in a header.
-  const token = (await readFile(file, "utf8")).trim();
-  // Reject an empty file, because the API server would treat the requests as anonymous.
-  if (token === "") throw new Error(`${file} is empty`);
-  return token;
-}
-
-function toImpersonationHeaders(user: UserEntry): Record<string, string | string[]> {
-  const extra = Object.entries(user["as-user-extra"] ?? {});
-  return {
-    ...(user.as && { "impersonate-user": user.as }),
-    ...(user["as-uid"] && { "impersonate-uid": user["as-uid"] }),
-    ...(user["as-groups"] && { "impersonate-group": user["as-groups"] }),
-    ...Object.fromEntries(extra.map(([key, values]) => [`impersonate-extra-${encodeURIComponent(key)}`, values])),
-  };
 }
 
 export const TEST_ADVICE =

@@ -1,4 +1,4 @@
-/** The fields of a kubeconfig's cluster that Gatewright reads itself. */
+/** The fields of a kubeconfig's cluster that Gatewright reads. */
 export interface ClusterEntry {
   server?: string;
   "certificate-authority"?: string;
@@ -10,7 +10,7 @@ export interface ClusterEntry {
   extensions?: { name: string; extension: unknown }[];
 }
 
-/** The fields of a kubeconfig's user that Gatewright reads itself. */
+/** The fields of a kubeconfig's user that Gatewright reads. */
 export interface UserEntry {
   token?: string;
   tokenFile?: string;
