@@ -19,6 +19,7 @@ describe("createPluginLogger(terminal): Logger", () => {
         handle({ uid }, { log }) {
           log.warn({ uid, user: "scanner" }, "down");
           log.child({ uid: 1000, name: "app" }).warn("bad user");
+          log.child({ resource: "db" }).warn("slow");
         },
       },
     });
@@ -29,7 +30,9 @@ describe("createPluginLogger(terminal): Logger", () => {
       await admit(pipeline, creates(pod));
     }
     await pipeline.close();
-    expect(terminal.err()).to.equal("a warn: down  user=scanner\na warn: bad user  name=app\n");
+    expect(terminal.err()).to.equal(
+      "a warn: down  user=scanner\na warn: bad user  name=app\na warn: slow  resource=db\n",
+    );
   });
 
   const calls = {

@@ -65,8 +65,8 @@ function createLogger(
 
 /** Leaves out the fields with which `context.log` identifies a request, because they would make each line unique. */
 function withoutRequest(fields: object): object {
-  // A line can replace some of them with its own.
-  if (!["user", "operation", "resource"].some((key) => key in fields)) return fields;
+  // A line can replace one of them, and a plugin's own child logger can have one.
+  if (["uid", "user", "operation", "resource"].filter((key) => key in fields).length < 2) return fields;
   return Object.fromEntries(Object.entries(fields).filter(([key]) => !REQUEST_FIELDS.has(key)));
 }
 
