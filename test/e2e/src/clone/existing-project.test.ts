@@ -139,6 +139,12 @@ for (const [manager, project] of [
       // There's no Pod here, so the server needs free ports, and a kubeconfig for its ServiceAccount.
       const config = machine.read(join(project.member, "src/gatewright.config.ts"));
       writeFiles(member, {
+        // An earlier test has checked the types, which takes most of the build's time.
+        "tsconfig.json": replace(
+          machine.read(join(project.member, "tsconfig.json")),
+          '"module"',
+          '"noCheck": true, $&',
+        ),
         "src/gatewright.config.ts": replace(
           config,
           "metrics: { port: 9090 }",

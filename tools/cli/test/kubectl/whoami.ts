@@ -5,8 +5,6 @@ import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest, type RequestOptions } from "node:https";
 import { json } from "node:stream/consumers";
 import { parseArgs } from "node:util";
-import { loadKubeConfig } from "@gatewright/kubernetes/kubeconfig";
-import { AuthenticationV1Api } from "@kubernetes/client-node";
 import { openCluster, toConnectOptions } from "../../src/arguments/cluster.ts";
 
 const { values: options } = parseArgs({ options: { kubeconfig: { type: "string" }, context: { type: "string" } } });
@@ -19,7 +17,9 @@ const ofConnection = await connection.create("authentication.k8s.io/v1/selfsubje
 });
 await connection.close();
 
-// `status` and `inspect` read Pods and logs with a typed client.
+// `status` and `inspect` read Pods and logs with a typed client. It loads slowly, so a refused setup skips it.
+const { loadKubeConfig } = await import("@gatewright/kubernetes/kubeconfig");
+const { AuthenticationV1Api } = await import("@kubernetes/client-node");
 const config = await loadKubeConfig(toConnectOptions(terminal, options));
 const ofTypedClient = await config.makeApiClient(AuthenticationV1Api).createSelfSubjectReview({ body: review });
 
