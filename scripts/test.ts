@@ -21,8 +21,8 @@ interface Job extends JobDescription {
   env?: NodeJS.ProcessEnv;
 }
 
-/** The tests in this folder install packages, and take the longest. */
-const INSTALL_TESTS = "test/e2e/src/packages";
+/** These folders have few files but take long, because they install packages or wait for timeouts. */
+const SLOW_FOLDERS = new Set(["test/e2e/src/clone", "test/e2e/src/packages", "packages/plugin-etcd-leader-guard/src"]);
 
 /** This file takes longer than all other README tests combined, so it runs in its own process. */
 const COMMANDS_TEST = "test/e2e/src/readme/commands.test.ts";
@@ -104,9 +104,9 @@ const getFolder = (file: string) =>
 function toFolderJobs(files: readonly string[], { skip = false } = {}): Job[] {
   return (
     Object.entries(Object.groupBy(files, getFolder))
-      // Start the slowest jobs first: the install tests, and then the largest folders.
+      // Start the slow folders first, and then the largest, so that no long job runs alone at the end.
       .toSorted(([, a = []], [, b = []]) => b.length - a.length)
-      .toSorted(([a], [b]) => Number(b === INSTALL_TESTS) - Number(a === INSTALL_TESTS))
+      .toSorted(([a], [b]) => Number(SLOW_FOLDERS.has(b)) - Number(SLOW_FOLDERS.has(a)))
       .map(([name, folderFiles = []]) => toMochaJob(name, folderFiles, { skip }))
   );
 }
