@@ -1,14 +1,17 @@
+import { generateKeyPairSync } from "node:crypto";
 import type { Rule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint, everything, pods } from "../../test/endpoints.ts";
+import { issueCertificate } from "../../test/registering.ts";
 import { CONTENT_ANNOTATION, NOT_ENFORCED_ANNOTATION, webhookConfigurations } from "./webhook-configurations.ts";
 
+const { ca } = await issueCertificate("localhost");
 const service = { name: "hook", namespace: "gatewright-system" };
 const options = {
   name: "gatewright",
   clientConfig: { service },
-  caBundle: "PEM",
+  caBundle: ca,
   namespace: "gatewright-system",
 };
 const getWebhook = (more: Parameters<typeof endpoint>[2], overrides: object = {}) =>
@@ -34,7 +37,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
       name: "a.example.com",
       clientConfig: {
         service: { ...service, path, port: 443 },
-        caBundle: Buffer.from("PEM").toString("base64"),
+        caBundle: btoa(ca),
       },
       rules: [{ ...pods, scope: "*" }],
       failurePolicy: "Fail",
@@ -179,13 +182,32 @@ describe("webhookConfigurations(endpoints, options)", () => {
     expect(found?.objectSelector).to.deep.equal({ matchExpressions: [exists] });
   });
 
+  it("writes only the certificates to the caBundle, in their order", async () => {
+    const other = (await issueCertificate("localhost")).ca;
+    const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+    const key = privateKey.export({ type: "pkcs8", format: "pem" });
+    for (const secret of [
+      key,
+      privateKey.export({ type: "sec1", format: "pem" }),
+      privateKey.export({ type: "sec1", format: "pem", cipher: "aes-256-cbc", passphrase: "secret" }),
+      key.replaceAll("PRIVATE KEY", "CERTIFICATE"),
+      `${JSON.stringify(privateKey.export({ format: "jwk" }))}\n`,
+      "# password: secret\n",
+    ]) {
+      const pem = [secret, ca, secret, other, secret].join("");
+      for (const caBundle of [pem, pem.replaceAll("\n", "\r\n")]) {
+        expect(atob(getWebhook({}, { caBundle })?.clientConfig.caBundle ?? "")).to.equal(ca + other);
+      }
+    }
+  });
+
   it("stores a hash of the webhooks in an annotation, without their CA", () => {
     const getHash = (optionOverrides: object, endpointOverrides: object = {}) =>
       webhookConfigurations([endpoint("a.example.com", "validate", endpointOverrides)], {
         ...options,
         ...optionOverrides,
       })[0]?.metadata.annotations?.[CONTENT_ANNOTATION];
-    expect(getHash({ caBundle: "new" })).to.equal(getHash({}));
+    expect(getHash({ caBundle: ca + ca })).to.equal(getHash({}));
     expect(getHash({}, { timeoutSeconds: 9 })).to.not.equal(getHash({}));
   });
 });

@@ -6,6 +6,7 @@ import {
   type ConfiguredWebhook,
   INJECT_CA_ANNOTATION,
   INSTALLATION_ANNOTATION,
+  toCaBundleField,
   toClientConfig,
   type WebhookClient,
 } from "../configurations/webhook-configurations.ts";
@@ -63,7 +64,10 @@ export function toConversionPatch(
   { crd, path }: ConversionEndpoint,
   { name, installation, clientConfig, caBundle, certManager, caAddedAt }: ConversionOptions,
 ): LiveCrd & { metadata: { name: string } } {
-  const webhook = { conversionReviewVersions: ["v1"], clientConfig: toClientConfig(clientConfig, path, caBundle) };
+  const webhook = {
+    conversionReviewVersions: ["v1"],
+    clientConfig: { ...toClientConfig(clientConfig, path), ...toCaBundleField(caBundle) },
+  };
   return {
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",

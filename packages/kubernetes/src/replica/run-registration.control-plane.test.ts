@@ -1,8 +1,10 @@
+import { generateKeyPairSync } from "node:crypto";
 import { mock } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
+import { CRD_NAME, widgetCrd } from "../../../core/test/widgets.ts";
 import { endpoint } from "../../test/endpoints.ts";
 import { DEPLOYMENTS, untilCurrent } from "../../test/installation.ts";
 import { NAMESPACE, type RealInstallation, startRealInstallation } from "../../test/real-installation.ts";
@@ -14,7 +16,8 @@ import {
   untilRegistered,
 } from "../../test/registering.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
-import { removeConfigurations } from "../registration/write-configurations.ts";
+import { CRDS, type LiveCrd } from "../registration/conversion-webhooks.ts";
+import { readConfigurations, removeConfigurations } from "../registration/write-configurations.ts";
 
 const PATH = "/apis/admissionregistration.k8s.io/v1";
 /** Longer than a cache counts as current without its watch. */
@@ -106,6 +109,53 @@ describe("startRegistration(options, context), on a real API server, while no we
     } finally {
       await server.registration.close();
       await removeConfigurations(connection, name, undefined);
+      await connection.close();
+    }
+  });
+
+  it("publishes no private key from the CA's file, and removes one that is already published", async () => {
+    await cluster.install();
+    const name = "combined-pem";
+    const connection = await connectCluster({ kubeconfig: cluster.plane.kubeconfig });
+    await connection.create(CRDS, widgetCrd(), { fieldManager: "test" });
+    const { cert, ca } = await issueCertificate("127.0.0.1");
+    const combined = ca + generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" });
+    const start = () =>
+      startTestRegistration({
+        name,
+        connection,
+        certificate: { cert, ca: combined },
+        endpoints: [endpoint("a.example.com", "mutate"), endpoint("a.example.com", "validate")],
+        conversions: [{ crd: CRD_NAME, kind: "Widget", path: "/convert", versions: ["v1alpha1", "v1", "v2"] }],
+        url: "https://127.0.0.1:9",
+        deployment: { name: "gatewright", namespace: NAMESPACE },
+      });
+    const readBundles = async () => {
+      const { mutate, validate } = await readConfigurations(connection, name);
+      const { spec } = (await connection.get(CRDS, CRD_NAME)) as LiveCrd;
+      const webhooks = [mutate?.webhooks?.[0], ...(validate?.webhooks ?? [undefined]), spec?.conversion?.webhook];
+      return webhooks.map((webhook) => atob(webhook?.clientConfig?.caBundle ?? ""));
+    };
+    try {
+      server = await start();
+      await waitUntil(async () => !(await readBundles()).includes(""), { what: "the bundles" });
+      expect(new Set(await readBundles())).to.deep.equal(new Set([ca]));
+
+      await server.registration.close();
+      for (const [kind, objectName, webhook] of [
+        ["mutatingwebhookconfiguration", name, "/webhooks/0"],
+        ["validatingwebhookconfiguration", name, "/webhooks/0"],
+        ["crd", CRD_NAME, "/spec/conversion/webhook"],
+      ] as const) {
+        const patch = [{ op: "replace", path: `${webhook}/clientConfig/caBundle`, value: btoa(combined) }];
+        await kubectl("patch", kind, objectName, "--type=json", "-p", JSON.stringify(patch));
+      }
+      server = await start();
+      await waitUntil(async () => (await readBundles()).every((pem) => pem === ca), { what: "the key to be gone" });
+    } finally {
+      await server.registration.close();
+      await removeConfigurations(connection, name, undefined);
+      await connection.delete(CRDS, CRD_NAME);
       await connection.close();
     }
   });

@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from "node:crypto";
 import type { ClusterConnection } from "@gatewright/core";
 import { CONFIGURATIONS } from "@gatewright/kubernetes/registration";
 import { withReachability } from "@gatewright/test-helpers";
@@ -178,6 +179,18 @@ describe("webhook registration", () => {
       expect(await rejection(register(connection, await planAutomatic(), noWait))).to.include(
         "only after its rollout, and 1 old replicas",
       );
+    });
+
+    it("doesn't print a private key that an old replica has published", async () => {
+      const connection = createCluster();
+      const [{ webhooks }] = await register(connection, await plan(), options);
+      const { caBundle } = webhooks[0].clientConfig;
+      const key = generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" });
+      const live = structuredClone(await getValidatingConfiguration(connection));
+      live.webhooks[0].clientConfig.caBundle = btoa(atob(caBundle) + key);
+      await connection.update(CONFIGURATIONS.validate, live, AS_TEST);
+      const configurations = await register(connection, await planAutomatic(), patient);
+      expect(configurations.at(-1)?.webhooks[0]?.clientConfig.caBundle).to.equal(caBundle);
     });
 
     it("warns, but succeeds, if the webhooks have no record of their plugins", async () => {
