@@ -11,18 +11,22 @@ import { podRequest } from "./reviews.ts";
 
 /** A request for a widget, in a namespace with the label `team`. Only a match condition can see `isUrgent`. */
 export interface Request {
+  readonly namespace: string;
   readonly team: string | undefined;
   readonly isUrgent: boolean;
   readonly version: string;
 }
 
 export const requests: Request[] = ["a", "b", undefined].flatMap((team) =>
-  [true, false].flatMap((isUrgent) => ["v1", "v2"].map((version) => ({ team, isUrgent, version }))),
+  [true, false].flatMap((isUrgent) =>
+    ["shop", "blog"].flatMap((namespace) => ["v1", "v2"].map((version) => ({ namespace, team, isUrgent, version }))),
+  ),
 );
 
-const byTeam = (operator: string, ...values: string[]) => ({
-  namespaceSelector: { matchExpressions: [{ key: "team", operator, values }] },
-});
+const byLabel =
+  (key: string) =>
+  (operator: string, ...values: string[]) => ({ namespaceSelector: { matchExpressions: [{ key, operator, values }] } });
+const [byTeam, byName] = [byLabel("team"), byLabel("kubernetes.io/metadata.name")];
 const when = (expression: string) => ({ matchConditions: [{ name: "condition", expression }] });
 
 const SELECTORS = {
@@ -31,6 +35,8 @@ const SELECTORS = {
   b: [byTeam("In", "b"), ({ team }) => team === "b"],
   "a or b": [byTeam("In", "a", "b"), ({ team }) => team !== undefined],
   "not a": [byTeam("NotIn", "a"), ({ team }) => team !== "a"],
+  shop: [byName("In", "shop"), ({ namespace }) => namespace === "shop"],
+  "not shop": [byName("NotIn", "shop"), ({ namespace }) => namespace !== "shop"],
   urgent: [when("object.urgent"), ({ isUrgent }) => isUrgent],
   "not urgent": [when("!object.urgent"), ({ isUrgent }) => !isUrgent],
 } satisfies Record<string, [object, (request: Request) => boolean]>;
@@ -100,6 +106,14 @@ const EDITS = {
     for (const listing of all.flatMap(({ listings }) => listings)) listing.options += 10 * options;
   },
   "reorder the listings": ({ one }) => one.listings.reverse(),
+  "change the options and the selector": ({ one, listing, options }, { selector }) => {
+    listing.options = options;
+    one.selector = selector;
+  },
+  "widen a webhook in place of another": ({ all, one, other }) => {
+    other.selector = "all";
+    if (one !== other) without(all, one);
+  },
   "remove a webhook": ({ all, one }) => without(all, one),
   "rename a webhook": ({ one, name }) => (one.name = name),
   "swap two names": ({ one, other }) => ([one.name, other.name] = [other.name, one.name]),
@@ -166,10 +180,14 @@ function toValid(webhooks: Webhook[]): Webhook[] {
     .filter(({ listings }) => listings.length > 0);
 }
 
+export function selects(selector: Webhook["selector"], request: Request): boolean {
+  return SELECTORS[selector][1](request);
+}
+
 /** Returns what a configuration enforces for a request, according to its text. */
 export function listEnforced(webhooks: readonly Webhook[], request: Request): Run[] {
   return webhooks
-    .filter(({ selector }) => SELECTORS[selector][1](request))
+    .filter(({ selector }) => selects(selector, request))
     .flatMap(({ listings }) => listings.filter(({ isEnforced }) => isEnforced))
     .flatMap(({ plugin, options, versions }) => versions.map((_, hook) => ({ plugin, options, hook })));
 }
@@ -226,11 +244,12 @@ export async function rollOut({ from, to }: Rollout, newSecret = "secret"): Prom
     ]),
   );
   const resultsByRequest = new Map<Request, Result[]>();
-  for (const request of requests) {
+  const selectsByName = [...from, ...to].some(({ selector }) => selector.includes("shop"));
+  for (const request of requests.filter(({ namespace }) => selectsByName || namespace === "shop")) {
     let results: Result[] = [{ runs: [], hasFailed: false }];
     for (const [path, { endpoint, review }] of old.reviewers) {
       const { selector } = from.find(({ name }) => endpoint.name.endsWith(`${name}.example.com`)) as Webhook;
-      if (!SELECTORS[selector][1](request)) continue;
+      if (!selects(selector, request)) continue;
       const answers = [await call(review, endpoint, request), await call(handlers.get(path), endpoint, request)];
       results = results.flatMap((sofar) =>
         answers.map((answer) => ({
@@ -250,7 +269,8 @@ async function call(review: ReviewHandler | undefined, { rules }: WebhookEndpoin
   // The API server converts a request only if no rule selects its own version.
   const version = versions.includes("*") || versions.includes(request.version) ? request.version : (versions[0] ?? "");
   const resource = { group: "example.com", version, resource: "widgets" };
+  const requestResource = { ...resource, version: request.version };
   runs = [];
-  const outcome = await review?.(podRequest({ resource, requestResource: { ...resource, version: request.version } }));
+  const outcome = await review?.(podRequest({ resource, requestResource, namespace: request.namespace }));
   return { runs, hasFailed: outcome?.kind !== "allow" };
 }

@@ -1,11 +1,23 @@
 /** Reviews the calls of another version's registration with this version's plugins. */
+import { hash } from "node:crypto";
 import { createPodTemplateReviewer } from "../admission/review-pod-template.ts";
 import type { PluginSelection, Reviewer, ReviewHandler } from "../admission/reviewer.ts";
-import { matchesAnyRule } from "../k8s/rule.ts";
+import { matchesRule } from "../k8s/rule.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import { findVersionMismatches, toFailingPlugin } from "../webhook/version-mismatch.ts";
+import type { OwnListing } from "./listings.ts";
 import { getKeyId, listOwnCalls, type RecordedCall, type RegistrationRecord } from "./record.ts";
+import { getRequestFacts, type RequestFacts } from "./request-facts.ts";
 import { type ComparedCall, type Selected, selectPlugins } from "./select-plugins.ts";
+import { listSelectedNames } from "./selectors.ts";
+
+const UNCLEAR =
+  "both the plugin's options or rules and its selectors have changed, so it may not be meant for this request: " +
+  "finish the rollout, and check with gatewright status that the new webhooks are registered";
+
+/** For each call. Forged requests can name any number of resources. */
+const MAX_SELECTIONS = 500;
 
 /** The running version. */
 export interface OwnVersion {
@@ -20,18 +32,38 @@ export interface OwnVersion {
 
 /** Creates the handler for each call of a record. The key is the call's path. */
 export function createCallHandlers(record: RegistrationRecord, version: OwnVersion): Map<string, ReviewHandler> {
-  const handlers = compareCalls(record, version).map((compared): [string, ReviewHandler] => {
-    const { phase, call, home } = compared;
-    const review: ReviewHandler = (request, options) => {
-      const selected = selectPlugins(compared, request);
-      const { path } = home ?? (selected.listings[0] ?? selected.failures[0])?.call ?? {};
-      if (path === undefined) return version.getRemovedHandler(call.path)(request, options);
-      const selection = toSelection(selected, phase, version.webhooks);
-      return (version.reviewers.get(path) as Reviewer).review(request, { ...options, selection });
-    };
-    return [call.path, review];
-  });
-  return new Map(handlers);
+  const calls = compareCalls(record, version);
+  const selectors = [...record.calls, ...(calls[0]?.own ?? []).map(({ call }) => call)];
+  const selectedNames = new Set(selectors.flatMap(listSelectedNames));
+  return new Map(calls.map((compared) => [compared.call.path, createCallHandler(compared, selectedNames, version)]));
+}
+
+function createCallHandler(compared: ComparedCall, selectedNames: Set<string>, version: OwnVersion): ReviewHandler {
+  const { phase, call, home } = compared;
+  // Selecting takes much longer than a review, because it compares all plugins of both versions.
+  const selections = new Map<string, Selected & { readonly runnable: PluginSelection }>();
+  return (request, options) => {
+    const facts = getRequestFacts(request, selectedNames);
+    if (selections.size > MAX_SELECTIONS) selections.clear();
+    const { listings, unclear, mismatched, runnable } = selections.getOrInsertComputed(
+      hash("sha256", JSON.stringify(facts)),
+      () => {
+        const selected = selectPlugins(compared, facts);
+        return { ...selected, runnable: toSelection(selected.listings, facts, phase, version.webhooks) };
+      },
+    );
+    const failures = [
+      ...unclear.map((mine) => ({ ...mine, plugin: toFailingPlugin(mine.plugin, phase, UNCLEAR) })),
+      ...mismatched.flatMap((mine) =>
+        findVersionMismatches([mine.plugin], phase, request).map((plugin) => ({ ...mine, plugin })),
+      ),
+    ];
+    const { path } = home ?? (listings[0] ?? failures[0])?.call ?? {};
+    if (path === undefined) return version.getRemovedHandler(call.path)(request, options);
+    // A failure comes first, so that no mutator has an effect in a call that fails.
+    const match = () => [...failures.map(({ plugin }) => plugin), ...runnable.match(request)];
+    return (version.reviewers.get(path) as Reviewer).review(request, { ...options, selection: { ...runnable, match } });
+  };
 }
 
 function compareCalls({ phase, keyId, calls }: RegistrationRecord, { webhooks, secret }: OwnVersion): ComparedCall[] {
@@ -48,8 +80,14 @@ function compareCalls({ phase, keyId, calls }: RegistrationRecord, { webhooks, s
   });
 }
 
-function toSelection({ listings, failures }: Selected, phase: Phase, all: readonly LoadedWebhook[]): PluginSelection {
+function toSelection(
+  listings: readonly OwnListing[],
+  { sent }: RequestFacts,
+  phase: Phase,
+  all: readonly LoadedWebhook[],
+): PluginSelection {
   const plugins = listings.map(({ plugin }) => plugin);
+  const matched = plugins.filter((plugin) => plugin[phase]?.rules.some((rule) => matchesRule(rule, sent)));
   const byWebhook = Map.groupBy(phase === "validate" ? listings : [], ({ webhook }) => webhook);
   const templateReviewers = [...byWebhook].flatMap(
     ([webhook, group]) =>
@@ -57,11 +95,7 @@ function toSelection({ listings, failures }: Selected, phase: Phase, all: readon
   );
   return {
     plugins,
-    // A failure comes first, so that no mutator has an effect in a call that fails.
-    match: (request) => [
-      ...failures.map(({ plugin }) => plugin),
-      ...plugins.filter((plugin) => matchesAnyRule(plugin[phase]?.rules ?? [], request)),
-    ],
+    match: () => matched,
     reviewTemplate:
       templateReviewers.length === 0
         ? undefined

@@ -1,7 +1,17 @@
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { describe, it } from "mocha";
-import { anyRollout, listEnforced, type Rollout, type Run, rollOut, type Webhook } from "../../test/rollout-model.ts";
+import {
+  anyRollout,
+  listEnforced,
+  type Request,
+  type Rollout,
+  type Run,
+  requests,
+  rollOut,
+  selects,
+  type Webhook,
+} from "../../test/rollout-model.ts";
 
 const RUNS = { seed: 155, numRuns: Number(process.env["ROLLOUTS"] ?? 300) };
 
@@ -10,25 +20,47 @@ const toLabel = ({ plugin, options, hook }: Run) => `${plugin} ${options}, hook 
 const count = (labels: readonly string[], label: string) => labels.filter((other) => other === label).length;
 const keepShared = (a: readonly string[], b: readonly string[]) => a.filter((label) => b.includes(label));
 
-/** Returns whether a release changes any plugin's API version, or its options together with its selectors. */
-function mayFail({ from, to }: Rollout): boolean {
-  const [before = [], after = []] = [from, to].map((webhooks) =>
-    webhooks.flatMap(({ selector, listings }) =>
-      listings.map((listing) => ({ ...listing, selector, plugin: `${listing.plugin} ${listing.isEnforced}` })),
-    ),
+const listAll = (webhooks: readonly Webhook[]) =>
+  webhooks.flatMap(({ selector, listings }) =>
+    listings.map((listing) => ({ ...listing, selector, plugin: `${listing.plugin} ${listing.isEnforced}` })),
   );
+type Listed = ReturnType<typeof listAll>[number];
+
+/** Returns whether a release changes a plugin's API version, or leaves it open whether its effects are meant. */
+function mayFail({ from, to, edits }: Rollout, request: Request): boolean {
+  // A swap of selectors can change the version of a plugin for a namespace.
+  if (edits.length === 1 && !/version|swap two selectors|and the selector|widen/.test(String(edits))) return false;
+  const [before, after] = [listAll(from), listAll(to)];
   const added = after.filter((b) => !before.some((a) => a.plugin === b.plugin && a.options === b.options));
   return before.some(({ plugin }) => {
     const [old = [], next = []] = [before, after].map((listings) =>
       listings.filter((other) => other.plugin === plugin),
     );
     const differs = (field: "options" | "selector") =>
-      new Set([old, next].map((listings) => String(listings.map((one) => String(one[field])).sort()))).size > 1;
+      new Set([old, next].map((listings) => String(listings.map((listing) => String(listing[field])).sort()))).size > 1;
     const hasMoved = old.some((a) => next.some((b) => a.options === b.options && a.selector !== b.selector));
     // Any new listing may be the replacement for one that is gone.
     const successors = next.length < old.length ? [...next, ...added] : next;
     const hasOtherVersion = old.some((a) => successors.some((b) => new Set([...a.versions, ...b.versions]).size > 1));
-    return hasOtherVersion || (differs("options") && (differs("selector") || hasMoved));
+    const changesBoth = differs("options") && (differs("selector") || hasMoved);
+    return hasOtherVersion || (changesBoth && isUnclear(old, next, request));
+  });
+}
+
+/** Returns whether a replica can't tell from a call if a listing is for the request, or if another call runs it too. */
+function isUnclear(old: readonly Listed[], next: readonly Listed[], request: Request): boolean {
+  const hasCondition = ({ selector }: Listed) => selector.includes("urgent");
+  return old.some((expected) => {
+    if (!/(mutator|guard) true/.test(expected.plugin) || !selects(expected.selector, request)) return false;
+    // A replica knows the namespace's name, and that the call's selector has matched.
+    const alike = requests.filter(
+      (other) => other.namespace === request.namespace && selects(expected.selector, other),
+    );
+    const isPossible = (listing: Listed) => hasCondition(listing) || alike.some((it) => selects(listing.selector, it));
+    const isCertain = ({ selector }: Listed) => alike.every((other) => selects(selector, other));
+    const changed = next.filter((listing) => listing.options !== expected.options && isPossible(listing));
+    const mayRepeat = expected.plugin.startsWith("guard") && old.filter(isPossible).length > 1;
+    return changed.some((listing) => mayRepeat || !isCertain(listing));
   });
 }
 
@@ -37,16 +69,13 @@ describe("a rollout in which old and new replicas get the calls of the old webho
 
   it("skips no plugin, repeats no side effect, mutates with no other options, and fails only if it must", async () => {
     const property = fc.property(anyRollout, async (rollout) => {
-      // A swap of selectors can change the version of a plugin for a namespace.
-      const isSimple = rollout.edits.length === 1 && !/version|swap two selectors/.test(String(rollout.edits));
-      const isSeamless = isSimple || !mayFail(rollout);
       for (const [request, results] of await rollOut(rollout)) {
         const [before, after] = [listEnforced(rollout.from, request), listEnforced(rollout.to, request)];
         const [oldLabels, newLabels] = [before.map(toLabel), after.map(toLabel)];
         for (const { runs, hasFailed } of results) {
           const labels = runs.map(toLabel);
           const context = `${JSON.stringify(request)} ran [${labels.join()}]`;
-          if (isSeamless) expect(hasFailed, context).to.equal(false);
+          if (hasFailed) expect(mayFail(rollout, request), `${context}, and failed`).to.equal(true);
           if (!hasFailed) {
             expect(runs.map(toName), context).to.include.members(keepShared(before.map(toName), after.map(toName)));
             expect(labels, context).to.include.members(keepShared(oldLabels, newLabels));
