@@ -12,6 +12,7 @@ import { buildCommit, REPOSITORY } from "./other-checkout.ts";
 import { installPeers, installToolPeers } from "./peers/install.ts";
 import { benchPeers, createControllerRuntimeVariant, drawComparison, type PeerResults } from "./peers/peers.ts";
 import { benchPromises } from "./promises.ts";
+import { benchRollout } from "./rollout.ts";
 import { cores } from "./server-process.ts";
 import { benchStartup } from "./start.ts";
 import { benchOverload } from "./stress/overload.ts";
@@ -29,6 +30,7 @@ const SECTIONS = {
   peers: "one validator and one mutator, compared with controller-runtime and Pepr",
   everyday: "CPU time at ten reviews a second, from a cold start; with --peers, also of controller-runtime",
   features: "the cost of the watchdog, idle plugins and the inspector",
+  rollout: "CPU time of a write with 200 plugins, while another version's webhooks are registered",
   waiting: "throughput of a plugin that awaits 20 ms",
   recovery: "throughput before and after one slow review",
   promises: "promises per review",
@@ -51,7 +53,7 @@ const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${n
 const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--job REGEXP] [--rounds N] [--seconds N] [--out FILE]
 
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
-  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, recovery, example and tools
+  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, rollout, recovery, example and tools
   --peers           adds the peers section, which requires Go. Together with the everyday section, it draws
                     test/bench/benchmark.svg (or an SVG next to --out). Adds conftest and json-schema-to-typescript to the
                     tools section, which requires micromamba. With --only tools, it does nothing else
@@ -163,6 +165,7 @@ function createRunners(
       return charted.everyday.markdown;
     },
     features: () => benchFeatures(options),
+    rollout: () => benchRollout(other, certificate, rounds, log),
     waiting: () => benchWaitingPlugin(certificate, { rounds, seconds }, log),
     recovery: () => benchRecovery(other, certificate, log),
     promises: () => benchPromises(certificate),

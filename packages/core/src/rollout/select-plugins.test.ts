@@ -39,10 +39,10 @@ function mayFail({ from, to, edits }: Rollout, request: Request): boolean {
     const differs = (field: "options" | "selector") =>
       new Set([old, next].map((listings) => String(listings.map((listing) => String(listing[field])).sort()))).size > 1;
     const hasMoved = old.some((a) => next.some((b) => a.options === b.options && a.selector !== b.selector));
-    // Any new listing may be the replacement for one that is gone.
-    const successors = next.length < old.length ? [...next, ...added] : next;
-    const hasOtherVersion = old.some((a) => successors.some((b) => new Set([...a.versions, ...b.versions]).size > 1));
     const changesBoth = differs("options") && (differs("selector") || hasMoved);
+    // Any new listing may be the replacement for one that is gone, and so may one that now gets its requests.
+    const successors = changesBoth ? after : next.length < old.length ? [...next, ...added] : next;
+    const hasOtherVersion = old.some((a) => successors.some((b) => new Set([...a.versions, ...b.versions]).size > 1));
     return hasOtherVersion || (changesBoth && isUnclear(old, next, request));
   });
 }
@@ -56,7 +56,8 @@ function isUnclear(old: readonly Listed[], next: readonly Listed[], request: Req
     const alike = requests.filter(
       (other) => other.namespace === request.namespace && selects(expected.selector, other),
     );
-    const isPossible = (listing: Listed) => hasCondition(listing) || alike.some((it) => selects(listing.selector, it));
+    const isPossible = (listing: Listed) =>
+      hasCondition(listing) || alike.some((other) => selects(listing.selector, other));
     const isCertain = ({ selector }: Listed) => alike.every((other) => selects(selector, other));
     const changed = next.filter((listing) => listing.options !== expected.options && isPossible(listing));
     const mayRepeat = expected.plugin.startsWith("guard") && old.filter(isPossible).length > 1;

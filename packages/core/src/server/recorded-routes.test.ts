@@ -144,6 +144,50 @@ describe("a call at a path with the ID of a record", () => {
     );
   });
 
+  describe("with other options and one more excluded namespace", () => {
+    const stamp = definePlugin({
+      name: "stamp",
+      config: { type: "object", additionalProperties: false, properties: { value: { type: "string" } } },
+      mutate: {
+        on: { "v1/pods": ["CREATE"], "v1/namespaces": ["CREATE"], "v1/persistentvolumes": ["CREATE"] },
+        handle: ({ object }, { config }) => void (object.metadata.labels = { stamp: config.value ?? "" }),
+      },
+    });
+    const matchExpressions = [{ key: "kubernetes.io/metadata.name", operator: "NotIn", values: ["legacy"] }] as const;
+    const creates = (resource: string, namespace: string, metadata: object = { name: namespace }) => ({
+      resource: { group: "", version: "v1", resource },
+      namespace,
+      object: { metadata },
+    });
+
+    async function startSending(value: string) {
+      const record = await getRecord({ [A]: { plugins: [stamp({ value: "old" })] } }, "mutate");
+      const { call } = await startWith(record, {
+        [A]: { plugins: [stamp({ value })], namespaceSelector: { matchExpressions }, allowExclusions: true },
+      });
+      return async (request: object) => {
+        const { status, body } = await call(`/mutate/${A}/${OLD}`, { ...post, body: createReview(request) });
+        return status === 200 ? /old|new|$/.exec(atob(JSON.parse(body).response.patch ?? ""))?.[0] : status;
+      };
+    }
+
+    it("decides by the namespace's name, unless a user could forge it", async () => {
+      const send = await startSending("new");
+      for (const resource of ["pods", "namespaces"]) {
+        const results = [];
+        for (const name of ["shop", "legacy", "blog"]) results.push(await send(creates(resource, name)));
+        expect(results, resource).to.deep.equal(["new", "", "new"]);
+      }
+      expect(await send(creates("persistentvolumes", "", { name: "legacy" }))).to.equal("new");
+      expect(await send(creates("namespaces", "", { generateName: "shop-" }))).to.equal(500);
+    });
+
+    it("still runs an unchanged mutator there, because an old replica may require its change", async () => {
+      const send = await startSending("old");
+      expect(await send(creates("pods", "legacy"))).to.equal("old");
+    });
+  });
+
   it("has hashes of options that nobody can compute without the certificate's key", async () => {
     const webhooks = { [A]: { plugins: [setLabel({ value: "hunter2" })] } };
     const authority = await createAuthority();

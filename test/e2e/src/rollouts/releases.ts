@@ -113,6 +113,10 @@ const gate = definePlugin({
 });
 
 const inNamespace = (name: string) => ({ namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } } });
+const withoutLabel = (key: string, value: string) =>
+  ({ namespaceSelector: { matchExpressions: [{ key, operator: "NotIn", values: [value] }] } }) as const;
+const except = (name: string) => withoutLabel("kubernetes.io/metadata.name", name);
+const exceptTeam = withoutLabel("team", "legacy");
 const strict = runAsNonRoot({ strict: true });
 const exception = { namespace: "default", reason: "a test", until: "2999-01-01" };
 const lenient = { plugins: [noHostNetwork] };
@@ -144,7 +148,14 @@ const releases = {
   "another uid": { a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })] } },
   "custom paths": { a: withPaths("custom") },
   "another uid and selector": {
+    a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })], ...exceptTeam },
+  },
+  "another uid and exclusion": {
+    a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })], ...except("legacy") },
+  },
+  "a team's own uid": {
     a: { plugins: [noHostNetwork, runAsNonRoot({ strict: true, runAsUser: 4321 })], ...inNamespace("default") },
+    b: { ...enforcing, ...except("default") },
   },
   "another selector": { a: { ...enforcing, ...inNamespace("default") } },
   renamed: { b: enforcing },

@@ -20,6 +20,8 @@ interface Change {
 const seamless: Record<string, Change> = {
   "changes an option": { from: "enforcing", to: "another uid" },
   "narrows a mutator's selector": { from: "enforcing", to: "another selector" },
+  "changes an option, and excludes a namespace": { from: "enforcing", to: "another uid and exclusion" },
+  "ends a team's own listing of a mutator": { from: "a team's own uid", to: "renamed" },
   "changes `paths`": { from: "enforcing", to: "custom paths" },
   "renames a webhook": { from: "enforcing", to: "renamed" },
   "adds plugins": { from: "lenient", to: "with other plugins" },
@@ -42,7 +44,7 @@ const examples: Record<string, readonly Change[]> = {
     { from: "enforcing", to: "with an exception" },
     { from: "enforcing", to: "with a skipped namespace" },
   ],
-  "Change a plugin's options together with its selectors": [
+  "Change a plugin's options together with its selectors, other than for namespaces' names": [
     { from: "enforcing", to: "another uid and selector", advised: ["another uid", "another uid and selector"] },
   ],
   "Change the API version that a plugin selects": [
