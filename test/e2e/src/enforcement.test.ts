@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { onPodCreate, pod } from "./pods.ts";
 import { getSharedCluster } from "./shared-control-plane.ts";
-import { useTestBed } from "./test-fixture.ts";
+import { useTestBed, webhookName } from "./test-fixture.ts";
 
 const warns = definePlugin({
   name: "warns",
@@ -54,5 +54,16 @@ describe("a plugin whose enforcement is warn or audit", () => {
       },
       { what: "the audit annotation" },
     );
+  });
+
+  it("has both its change and its denial in the audit log", async () => {
+    await bed.serve([{ plugin: runAsNonRoot({ strict: true }), enforcement: "audit" }]);
+    await create({ ...pod("both"), spec: { containers: [...rootSpec.containers, { name: "plain", image: "nginx" }] } });
+    const findEvent = async () =>
+      (await (await getSharedCluster()).readAuditEvents()).find(({ objectRef }) => objectRef?.name === "both");
+    await waitUntil(async () => (await findEvent()) !== undefined, { what: "the audit event" });
+    const { annotations = {} } = (await findEvent()) ?? {};
+    expect(annotations[`${webhookName}/run-as-nonroot`]).to.match(/^would change: /);
+    expect(annotations[`${webhookName}/run-as-nonroot.validate`]).to.match(/^would deny: /);
   });
 });

@@ -22,10 +22,10 @@ function result(
   return { ...none, ...parts, plugin, ...(broken && { error }) };
 }
 
-const combine = (...results: PluginResult[]) => combineResults(results);
+const combine = (...results: PluginResult[]) => combineResults(results, "mutate");
 const denying = (message: string) => ({ denials: [{ message }] });
 
-describe("combineResults(results): Outcome", () => {
+describe("combineResults(results, phase): Outcome", () => {
   it("returns the denials, errors and patch of enforced plugins in order, and prefers a denial to an error", async () => {
     const pluginSpec = fc.record({
       denialCount: fc.nat({ max: 2 }),
@@ -40,7 +40,7 @@ describe("combineResults(results): Outcome", () => {
           const denials = Array.from({ length: denialCount }, (_, n) => ({ message: `${index}.${n}` }));
           return result(`p${index}`, { denials, changes: patched ? [operation] : [] }, { broken, enforcement });
         });
-        const outcome = combineResults(results);
+        const outcome = combineResults(results, "mutate");
 
         const enforced = results.filter(({ plugin }) => plugin.enforcement === "enforce");
         const denials = enforced.flatMap((pluginResult) => pluginResult.denials);
