@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
+import { definePlugin } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { reconcile } from "@gatewright/testing";
@@ -76,5 +77,28 @@ describe(`the finalizer example in ${PAGE}`, () => {
     } finally {
       await cluster.close();
     }
+  });
+});
+
+describe(`as ${PAGE} says, a key from \`watches\``, () => {
+  it("finds a cluster-scoped object despite a namespace, and can be made up", async () => {
+    const plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    await plane.kubectl(["create", "configmap", "child", "--namespace=default"]);
+    const cluster = await connectCluster({ kubeconfig: plane.kubeconfig });
+    const calls = new Set<string>();
+    const plugin = definePlugin({
+      name: "parents",
+      reads: { "v1/namespaces": () => "exists", "v1/configmaps": { namespaces: ["default"], keep: () => true } },
+      reconcile: {
+        resource: "v1/namespaces",
+        watches: { "v1/configmaps": ({ namespace }) => ["kube-public", "all"].map((name) => ({ name, namespace })) },
+        handle: ({ name, namespace, object }) => void calls.add(`${namespace}/${name} ${object}`),
+      },
+    });
+    await reconcile(plugin(), { cluster }).finally(() => cluster.close());
+    expect([...calls].filter((call) => /kube-public|all/.test(call))).to.have.members([
+      "undefined/kube-public exists",
+      "default/all undefined",
+    ]);
   });
 });

@@ -105,6 +105,43 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
     await close();
   });
 
+  describe("if `watches` returns a namespace for a cluster-scoped object", () => {
+    const watches = { "v1/configmaps": ({ name }: { name: string }) => ({ name, namespace: "shop" }) };
+
+    it("finds the object, and keeps a made-up key", async () => {
+      const { handle, takeRecorded } = createRecordingReconciler();
+      const { connection, close } = await startReconciler({ handle, watches });
+      takeRecorded();
+      for (const name of ["default", "all"]) await connection.create("v1/configmaps", configMap("shop", name), asTest);
+      await settled();
+      expect(takeRecorded()).to.deep.equal(["default", "shop/all is gone"]);
+      await close();
+    });
+
+    it("doesn't report a deletion while the object is on its way to the cache", async () => {
+      const { handle, takeRecorded } = createRecordingReconciler();
+      const cluster = createFakeCluster({ namespace: "default", objects: [namespace("shop")] });
+      const { promise: caughtUp, resolve: catchUp } = Promise.withResolvers();
+      const watch: typeof cluster.watch = async (resource, options) => {
+        const events = await cluster.watch(resource, options);
+        return (async function* () {
+          if (resource === "v1/namespaces") await caughtUp;
+          yield* events;
+        })();
+      };
+      const { clock, close } = await startReconciler({ handle, watches }, { connection: { ...cluster, watch } });
+      takeRecorded();
+      await cluster.create("v1/namespaces", namespace("ice"), asTest);
+      await cluster.create("v1/configmaps", configMap("shop", "ice"), asTest);
+      await settled();
+      catchUp(undefined);
+      await settled();
+      await clock.advance(6 * SECOND);
+      expect(takeRecorded()).to.deep.equal(["ice"]);
+      await close();
+    });
+  });
+
   it("reconciles an object one last time when `reads` starts to ignore it", async () => {
     const { handle, takeRecorded } = createRecordingReconciler();
     const connection = createFakeCluster({ namespace: "default", objects: [namespace("shop", { ignored: "" })] });

@@ -6,11 +6,14 @@ import type { IntegerDigits } from "../json/exact-integers.ts";
 import type { ReconcileResult } from "../plugin/reconcile-types.ts";
 import { withSafeMessage } from "../redact-error.ts";
 import type { WatchedCall } from "../watchdog-types.ts";
-import { formatKey, parseKey } from "./keys.ts";
+import { formatKey, parseKey, toOwnKey } from "./keys.ts";
 import type { ReconcilingPlugin, WatchedCache } from "./watched-caches.ts";
 
 /** How often an existing object is reconciled until it reaches the cache. */
 const UNCACHED_REQUEUE_SECONDS = 5;
+
+/** Stands for an object that exists, but without the namespace of its key. */
+const CLUSTER_SCOPED = Symbol("cluster-scoped");
 
 /** The period during which this server holds a plugin's Lease, and may reconcile its objects. */
 export interface LeadershipTerm {
@@ -34,6 +37,8 @@ export async function reconcileObject(
   caches: readonly WatchedCache[],
   term: LeadershipTerm,
 ): Promise<number> {
+  // The cluster-scoped object has reached the cache since `watches` named it, which has queued its own key.
+  if (toOwnKey(key, caches) !== key) return 0;
   const { name, namespace } = parseKey(key);
   let hasEnded = false;
   let misuse: Error | undefined;
@@ -72,6 +77,7 @@ export async function reconcileObject(
   const kept = isKept
     ? getKept(cached, (digits) => readDigits.add(digits))
     : await getUncached(plugin, key, caches, scope);
+  if (kept === CLUSTER_SCOPED) return UNCACHED_REQUEUE_SECONDS;
   const object = kept as object | undefined;
   term.signal.throwIfAborted();
   const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
@@ -111,8 +117,13 @@ async function getUncached(
     return await cluster.get(cache.resource, name, { namespace });
   } catch (error) {
     const { status } = getClusterErrorFields(error);
-    // Deleting the CRD results in a 404. A version that is no longer served has another status.
-    if (status === 404) return undefined;
+    // Deleting the CRD results in a 404, as does a namespace for a cluster-scoped resource. A version that is no longer
+    // served has another status.
+    if (status === 404) {
+      const mayBeClusterScoped = namespace !== undefined && cache.selection.namespace === undefined;
+      const exists = mayBeClusterScoped && (await getUncached(plugin, `/${name}`, caches, scope)) !== undefined;
+      return exists ? CLUSTER_SCOPED : undefined;
+    }
     // Deleting a namespace also deletes the server's Role in it, but leaves the watch open. The 403 alone proves
     // nothing, because a starting API server returns it until it has loaded the Roles.
     if (status === 403 && cache.selection.namespace !== undefined && cache.isCurrent()) {
