@@ -10,6 +10,7 @@ import { withWatchdog } from "../watchdog/watch-review.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { recordDenials } from "./denial-events.ts";
 import { withMetricsAndLog } from "./metrics-and-log.ts";
+import { denyReplicaSetLoops } from "./replica-set-loops.ts";
 
 /** Like a Koa middleware, a layer runs code before and after `next`. */
 type Layer = (next: ReviewHandler, endpoint: WebhookEndpoint) => ReviewHandler;
@@ -47,6 +48,7 @@ export function composeLayers(
   if (server) layers.push((next, endpoint) => withMetricsAndLog(next, endpoint, server.metrics, server.log));
   if (server?.connectForEvents) layers.push(recordDenials(server.connectForEvents, server.log));
   if (server?.aroundReview) layers.push(callAroundReview(server.aroundReview));
+  if (server) layers.push(denyReplicaSetLoops);
   layers.push(revertPollutionFirst(log));
   if (isWatched) layers.push(withWatchdog);
 
