@@ -76,6 +76,11 @@ export function hasMember({ members }: ClusterConfig, pod: string): boolean {
   return Object.keys(members).some((name) => stripOrdinal(name) === stripOrdinal(pod));
 }
 
+/** Returns the first DNS label of a URL's host. Behind a headless Service, that's the name of a Pod. */
+export function getHostLabel(url: string): string {
+  return URL.parse(url)?.hostname.split(".")[0] ?? "";
+}
+
 const NAMESPACE_NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const POD_NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
 

@@ -4,7 +4,7 @@ import { admit, createFakeCluster, createPipeline, deletes, evicts, PluginTester
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../core/test/log-recorder.ts";
-import { type ClusterInput, createPod } from "../test/guarded-etcd.ts";
+import { type ClusterInput, createPod, createStatefulPod } from "../test/guarded-etcd.ts";
 import { type StubbedEtcd, stubEtcd } from "../test/stub-etcd.ts";
 import guard from "./index.ts";
 
@@ -185,7 +185,7 @@ describe("etcd-leader-guard with a wrong configuration", () => {
   async function start(objects: ReturnType<typeof createPod>[], clusters: ClusterInput[] = [cluster]) {
     const connection = createFakeCluster({ objects: [...namespaces, ...objects] });
     const log = createRecordingLogger();
-    const webhooks = { "etcd.example.com": { plugins: [guard({ clusters })] } };
+    const webhooks = { "etcd.example.com": { plugins: [guard({ ...config, clusters })] } };
     const pipeline = await createPipeline({ webhooks, cluster: connection, log });
     cleanups.push(pipeline.close, () => connection.close());
     return { pipeline, connection, getLogged: () => log.written().filter(({ level }) => level === "warn") };
@@ -203,6 +203,74 @@ describe("etcd-leader-guard with a wrong configuration", () => {
     mock.method(Date, "now", () => later);
     await admit(pipeline, deletes(unlisted));
     expect(getLogged()).to.have.length(2);
+  });
+
+  const likelyMembers = {
+    "etcd's ports": createStatefulPod("my-etcd-0"),
+    "etcd's client port, and any name": createStatefulPod("store-0", [2379]),
+    "the port of a URL": createStatefulPod("store-0", [2]),
+    "etcd's name, and no ports": createStatefulPod("my-etcd-0", []),
+    "etcd's gRPC gateway": createStatefulPod("store-0", [2379], { command: ["etcd", "--enable-grpc-gateway"] }),
+  };
+  for (const [what, pod] of Object.entries(likelyMembers)) {
+    it(`denies the deletion and the eviction of an unlisted StatefulSet's Pod with ${what}`, async () => {
+      const { pipeline, getLogged } = await start([pod]);
+      const { status } = await admit(pipeline, deletes(pod));
+      expect(status?.code).to.equal(403);
+      expect(status?.message)
+        .to.include(`pod ${pod.metadata.name} may be a member`)
+        .and.include(`kubectl annotate pod ${pod.metadata.name} --namespace etcd`);
+      expect((await admit(pipeline, deletes(pod, { name: "" }))).status).to.deep.equal(status);
+      expect((await admit(pipeline, evicts(pod))).status).to.deep.include({ code: 429, message: status?.message });
+      expect(getLogged()).to.have.length(1);
+    });
+  }
+
+  it("denies the deletion of an unlisted Pod that a URL names, even if the listed Pods exist", async () => {
+    const pod = createPod("store-0");
+    const misnamed = { ...cluster, members: { ...members, "etcd-0": "http://store-0.store.invalid:2379" } };
+    const { pipeline } = await start([pod, createPod("etcd-0"), createPod("etcd-1")], [misnamed]);
+    expect((await admit(pipeline, deletes(pod))).status?.message).to.include("pod store-0 may be a member");
+  });
+
+  it("allows break-glass for an unlisted Pod that may be a member", async () => {
+    const pod = createStatefulPod("my-etcd-0");
+    const other = createStatefulPod("my-etcd-1");
+    const annotated = { ...other, metadata: { ...other.metadata, annotations } };
+    const { pipeline } = await start([pod, annotated]);
+    for (const request of [deletes(annotated), evicts(annotated), evicts(pod, { groups: ["admins"] })]) {
+      const { allowed, auditAnnotations } = await admit(pipeline, request);
+      expect(allowed).to.equal(true);
+      expect(Object.keys(auditAnnotations).join()).to.include("break-glass");
+    }
+  });
+
+  it("allows the deletion of restore Pods, proxies and other StatefulSets if no listed member has a Pod", async () => {
+    const { spec } = createStatefulPod("any");
+    const others = [
+      { ...createPod("restore-etcd-0"), spec },
+      { ...createPod("etcd-proxy-7d9f8b6c5-x2x4z"), spec },
+      createStatefulPod("etcd-proxy-0"),
+      createStatefulPod("front-0", [2379], { command: ["etcd"], args: ["grpc-proxy", "start"] }),
+      createStatefulPod("front-etcd-0", [2379], { command: ["sh", "-c", "exec etcd gateway start"] }),
+      createStatefulPod("postgres-0", [5432]),
+      createStatefulPod("etcd-backup-0", []),
+      { ...createStatefulPod("my-etcd-0"), status: { phase: "Failed", conditions: [] } },
+    ];
+    const { pipeline } = await start(others);
+    for (const pod of others) {
+      for (const request of [deletes(pod), evicts(pod)]) {
+        expect(await admit(pipeline, request), pod.metadata.name).to.include({ allowed: true });
+      }
+    }
+  });
+
+  it("allows the deletion of another etcd's Pod, even while a listed Pod is being replaced", async () => {
+    const pod = createStatefulPod("other-etcd-0");
+    for (const listed of [["etcd-0", "etcd-1"], ["etcd-1"]]) {
+      const { pipeline } = await start([pod, ...listed.map((name) => createStatefulPod(name))]);
+      expect(await admit(pipeline, deletes(pod))).to.deep.include({ allowed: true, warnings: [] });
+    }
   });
 
   it("warns only about the cluster that has no Pods", async () => {
@@ -320,6 +388,16 @@ describe("etcd-leader-guard when etcd is healthy", () => {
     const { status } = await review(deletes(leader));
     expect(status?.message).to.include("pod etcd-0 is the leader; 3 of 3 voters are healthy. First transfer");
     expect(etcd).to.include({ leaderId: "1", recordCount: 0 });
+  });
+
+  it("recognizes swapped URLs by the peer URLs, if the members aren't named like their Pods", async () => {
+    const { members: urls } = configure();
+    for (const [index, member] of etcd.members.entries()) Object.assign(member, { name: `member-${index}` });
+    const swapped = { ...urls, "etcd-0": urls["etcd-1"], "etcd-1": urls["etcd-0"] };
+    expect((await review(deletes(leader), { members: swapped })).status?.message).to.include(
+      'Pod etcd-0 has the URL of etcd-1 in the "members" option.',
+    );
+    expect(await review(deletes(follower), { members: urls })).to.include({ allowed: true });
   });
 
   const removals = {

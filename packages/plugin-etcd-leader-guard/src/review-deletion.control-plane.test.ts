@@ -1,9 +1,10 @@
 import type { ClusterConnection } from "@gatewright/core";
 import { type EtcdCluster, type EtcdMember, startEtcd } from "@gatewright/test-helpers";
+import { createFakeCluster } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { afterEach, describe, it } from "mocha";
-import { createClusterWithPods, createGuard, type Guard } from "../test/guarded-etcd.ts";
+import { after, afterEach, before, describe, it } from "mocha";
+import { createClusterWithPods, createGuard, createStatefulPod, type Guard } from "../test/guarded-etcd.ts";
 
 const connections: ClusterConnection[] = [];
 const closeConnections = () => Promise.all(connections.splice(0).map((connection) => connection.close()));
@@ -65,6 +66,58 @@ describe("etcd-leader-guard with added members", () => {
       .and.match(/Find the cluster that has your data.* snapshot/)
       .and.not.include("empty data directory");
     expect(message?.match(/kubectl annotate pod \S+/g)).to.deep.equal(["kubectl annotate pod etcd-1"]);
+  });
+});
+
+describe("etcd-leader-guard with five members that aren't named like their Pods", () => {
+  let etcd: EtcdCluster;
+  before(async () => {
+    etcd = await startEtcd({ members: ["a", "b", "c", "d", "e"] });
+    await etcd.moveLeader("a");
+  });
+  after(() => etcd?.stop());
+  afterEach(closeConnections);
+
+  /** Gives the Pod etcd-N the URL of the member at `indexes[N]`. */
+  const listMembers = (indexes: readonly number[]) => ({
+    members: indexes.map((index, ordinal) => ({ ...etcd.members[index]!, name: `etcd-${ordinal}` })),
+  });
+
+  it("allows the deletion of a follower if every URL is right", async () => {
+    const guard = guardCluster(listMembers([0, 1, 2, 3, 4]));
+    expect(await guard.deletes("etcd-1", { dryRun: true })).to.include({ allowed: true });
+    expect(await getMessage(guard.deletes("etcd-0"))).to.include("is the leader; 5 of 5 voters are healthy.");
+  });
+
+  it("distrusts and names the entries that reach one member", async () => {
+    for (const index of [1, 0]) {
+      for (const leader of ["deny", "transfer"] as const) {
+        const guard = guardCluster(listMembers([index, index, 2, 3, 4]), { leader });
+        for (const review of [guard.deletes, guard.evicts]) {
+          expect(await getMessage(review("etcd-0")))
+            .to.include("is possibly the leader; 3 of 5 voters are healthy.")
+            .and.include("Pod etcd-0 has a URL that leads to the same member as that of etcd-1.")
+            .and.include("Pod etcd-1 has a URL that leads to the same member as that of etcd-0.")
+            .and.include('Correct the URLs in the "members" option.');
+        }
+      }
+    }
+  });
+
+  it("denies the deletion of an unlisted Pod with etcd's port only while a member responds without a Pod", async () => {
+    const pods = createFakeCluster({
+      objects: [
+        { apiVersion: "v1", kind: "Namespace", metadata: { name: "etcd" } },
+        ...["store-0", "etcd-1", "etcd-2", "etcd-3", "etcd-4"].map((name) => createStatefulPod(name)),
+      ],
+    });
+    connections.push(pods);
+    const { members } = listMembers([0, 1, 2, 3, 4]);
+    expect(await getMessage(createGuard({ members }, pods).evicts("store-0")))
+      .to.include("pod store-0 may be a member")
+      .and.include("kubectl annotate pod store-0 ");
+    const stopped = members.with(0, { ...members[0]!, endpoint: "http://127.0.0.1:1" });
+    expect(await createGuard({ members: stopped }, pods).evicts("store-0")).to.include({ allowed: true });
   });
 });
 

@@ -21,6 +21,13 @@ export function createPod(name: string, metadata: object = {}, status: object = 
   };
 }
 
+/** Creates a ready Pod of a StatefulSet, whose container has these ports. */
+export function createStatefulPod(name: string, ports: readonly number[] = [2379, 2380], container: object = {}) {
+  const pod = createPod(name, { labels: { "statefulset.kubernetes.io/pod-name": name } });
+  const declared = ports.map((containerPort) => ({ containerPort }));
+  return { ...pod, spec: { containers: [{ name: "main", image: "main", ports: declared, ...container }] } };
+}
+
 /** Creates a fake cluster with the namespace `etcd`, and a Pod for each name. */
 export function createClusterWithPods(names: readonly string[], status: object = {}): ClusterConnection {
   const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "etcd" } };

@@ -37,6 +37,7 @@ export function stubEtcd(): StubbedEtcd {
   const members = [0, 1, 2].map((ordinal) => ({
     ID: String(ordinal + 1),
     name: `etcd-${ordinal}`,
+    peerURLs: [`http://etcd-${ordinal}.invalid:2380`],
     endpoint: `http://etcd-${ordinal}.invalid:2379`,
   }));
   const etcd: StubbedEtcd = {

@@ -114,7 +114,9 @@ describe("the opening of each reference plugin's README", () => {
 
   it(`${GUARD}: reveals wrong Pod names with the check`, async () => {
     await deploy(findBlock(GUARD, "ts").replace(/"etcd-(\d)":/g, '"other-$1":'), "ts");
-    expect((await runCheck(GUARD)).actual).to.match(/^Warning: .*none of its members has a Pod.*$/);
+    expect((await runCheck(GUARD)).actual)
+      .to.match(/none of its members has a Pod/)
+      .and.include("pod etcd-0 may be a member");
   });
 
   it(`${GUARD}: uses the client certificate from the copied Secret`, async () => {
