@@ -1,4 +1,5 @@
-import { type ClusterConnection, definePlugin } from "@gatewright/core";
+import { mock } from "node:test";
+import { type ClusterConnection, definePlugin, type ReviewContext } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -86,6 +87,121 @@ describe("PluginTester.run(plugin, { cluster })", () => {
     ],
     acceptedFindings: { "no pair": "A frozen namespace denies every object." },
     rejectsConfig: [{ config: { label: "" }, message: "must not be empty", pointer: "/label" }],
+  });
+});
+
+describe("a cluster call without await", () => {
+  type Context = ReviewContext<unknown, unknown, { "v1/namespaces": boolean }>;
+  const reads = { "v1/namespaces": () => true };
+  const request = creates(configMap("shop"));
+  const validating = (handle: (context: Context) => Promise<void>) =>
+    definePlugin({ name: "reader", reads, validate: { on, handle: (_, context) => handle(context) } });
+  const getShop = ({ cluster }: Context) => cluster.get("v1/namespaces", "shop");
+  const denyLater = (context: Context) => void getShop(context).then(() => context.deny("no"));
+  const runDenial = (handle: (context: Context) => Promise<void>) =>
+    runCase(() => validating(handle)(), { list: "denies", request, message: "no", cluster: createCluster });
+  const denyInForEach = async (context: Context) => {
+    // oxlint-disable-next-line typescript/no-misused-promises -- the bug under test
+    ["shop"].forEach(async (name) => {
+      if (await context.cluster.get("v1/namespaces", name)) context.deny("no");
+    });
+  };
+
+  const bugs: Record<string, (context: Context) => Promise<void>> = {
+    "in forEach": denyInForEach,
+    "before an awaited one": async (context) => {
+      denyLater(context);
+      await context.cluster.list("v1/namespaces");
+    },
+    "after one that is awaited later": async (context) => {
+      const list = context.cluster.list("v1/namespaces");
+      denyLater(context);
+      await list;
+    },
+    "to can, before an awaited read": async (context) => {
+      void context.can({ verb: "get", resource: "v1/pods" }).then(() => context.deny("no"));
+      await getShop(context);
+      await getShop(context);
+      await getShop(context);
+    },
+  };
+  for (const [what, handle] of Object.entries(bugs)) {
+    it(`is a finding ${what}`, async () => {
+      expect((await runDenial(handle))[0]).to.include({
+        key: "unawaited work",
+        message: "deny() was called after the review had finished: await every promise",
+      });
+    });
+  }
+
+  it("is a finding before a warning or a mutation", async () => {
+    const warner = validating(async (context) => void getShop(context).then(() => context.warn("late")));
+    const mutator = definePlugin({
+      name: "mutator",
+      reads,
+      mutate: {
+        on,
+        async handle({ object }, context) {
+          void getShop(context).then(() => (object.data = { a: "b" }));
+        },
+      },
+    });
+    const problems = [
+      await runCase(() => warner(), { list: "allows", request, warnings: ["late"], cluster: createCluster }),
+      await runCase(() => mutator(), {
+        list: "patches",
+        request,
+        patch: [{ op: "add", path: "/data", value: { a: "b" } }],
+        cluster: createCluster,
+      }),
+    ];
+    expect(problems.map(([problem]) => problem?.key)).to.deep.equal(["unawaited work", "unawaited work"]);
+  });
+
+  it("doesn't deny in admit() either", async () => {
+    const denied = Promise.withResolvers<unknown>();
+    const plugin = validating(async (context) => {
+      void getShop(context)
+        .then(() => context.deny("no"))
+        .then(denied.resolve, denied.resolve);
+    });
+    expect(await admit([plugin()], request, { cluster: createCluster })).to.include({ allowed: true });
+    expect(await denied.promise).to.include({ code: "GW_CONTEXT_ENDED" });
+  });
+
+  const correct = async (context: Context) => {
+    void context.cluster.get("v1/namespaces", "missing").catch(() => {});
+    await Promise.all([getShop(context).then(() => context.deny("no")), context.cluster.list("v1/namespaces")]);
+    void getShop(context).catch(() => {});
+  };
+
+  it("is no finding as a caught prefetch, beside concurrent reads", async () => {
+    expect(await runDenial(correct)).to.deep.equal([]);
+  });
+
+  it("is no finding if Promise.all rejects before another read's warning", async () => {
+    const plugin = validating(async (context) => {
+      const fail = () => Promise.reject(new Error("broken"));
+      await Promise.all([getShop(context).then(fail), getShop(context).then(() => context.audit("a", "b"))]);
+    });
+    const problems = await runCase(() => plugin(), {
+      list: "errors",
+      request,
+      message: /broken/,
+      cluster: createCluster,
+    });
+    expect(problems.filter(({ key }) => key === "unawaited work")).to.deep.equal([]);
+  });
+
+  it("is told apart from correct code under fake timers", async () => {
+    mock.timers.enable();
+    try {
+      expect(await runDenial(correct)).to.deep.equal([]);
+      expect(await admit([validating(correct)()], request, { cluster: createCluster })).to.include({ allowed: false });
+      expect((await runDenial(denyInForEach))[0]?.key).to.equal("unawaited work");
+    } finally {
+      mock.timers.reset();
+    }
   });
 });
 

@@ -11,8 +11,9 @@ import type {
 } from "@gatewright/core";
 import { isPlugin } from "@gatewright/core/config";
 import { isCustomGroup, NAME_LABEL } from "@gatewright/core/k8s";
-import { createPipeline, type Pipeline } from "@gatewright/core/review";
+import { createPipeline, type Pipeline, type PipelineOptions } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
+import { CallDelayer } from "./call-delayer.ts";
 import { findDefinition, withDefaults } from "./defaults.ts";
 import { replayChange } from "./replay-change.ts";
 import { type AdmissionRecord, getRejection, toAdmissionRecord } from "./result.ts";
@@ -111,9 +112,11 @@ export async function admit(
   const webhooksByName = isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks;
   const definition = await findDefinition(request, options.cluster);
   const { cluster, namespaceLabels, close } = await openCluster(webhooksByName, request, options);
+  const delayer = new CallDelayer();
+  const observer: PipelineOptions["observer"] = { aroundHandler: ({ context }, next) => next(delayer.wrap(context)) };
   let pipeline: Pipeline | undefined;
   try {
-    pipeline = await createPipeline({ webhooks: webhooksByName, cluster, reconcile: false });
+    pipeline = await createPipeline({ webhooks: webhooksByName, cluster, observer, reconcile: false });
     return (await traceRequest(pipeline, request, { ...options, namespaceLabels, definition })).result;
   } finally {
     await pipeline?.close();

@@ -1,0 +1,41 @@
+import { setImmediate } from "node:timers/promises";
+import type { ReviewContext } from "@gatewright/core";
+
+/** The order in which the concurrent calls of a handler complete. */
+export type CallOrder = "together" | "oldest first" | "newest first";
+
+/**
+ * Makes each call of a handler to the cluster take a turn of the event loop, as a cache miss does. A cached result
+ * arrives so early that a handler with a missing `await` would still deny in time.
+ */
+export class CallDelayer {
+  order: CallOrder = "together";
+  /** Whether a handler has made a call while another one was pending, so that their order can matter. */
+  hasConcurrentCalls = false;
+
+  /** Returns a context whose calls are delayed. */
+  wrap(context: ReviewContext): ReviewContext {
+    const pending: PromiseWithResolvers<void>[] = [];
+    const waitForTurn = (): Promise<void> => {
+      const [oldest] = pending;
+      this.hasConcurrentCalls ||= oldest !== undefined;
+      if (oldest !== undefined && this.order === "together") return oldest.promise;
+      const turn = Promise.withResolvers<void>();
+      pending.push(turn);
+      void setImmediate().then(() => (this.order === "newest first" ? pending.pop() : pending.shift())?.resolve());
+      return turn.promise;
+    };
+    const delay = <Result>(result: Promise<Result>): Promise<Result> => {
+      const turn = waitForTurn();
+      return result.finally(() => turn);
+    };
+    const cluster = new Proxy(context.cluster, {
+      get(target, key) {
+        const member: unknown = Reflect.get(target, key);
+        if (typeof member !== "function" || key in Object.prototype) return member;
+        return (...args: unknown[]) => delay(member(...args) as Promise<unknown>);
+      },
+    });
+    return { ...context, cluster, can: (action) => delay(context.can(action)) };
+  }
+}
