@@ -1,7 +1,8 @@
+import { mock } from "node:test";
 import { definePlugin, type KubernetesObject } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { afterEach, describe, it } from "mocha";
 import { reconcile } from "./reconcile.ts";
 
 const writes = {
@@ -121,4 +122,112 @@ describe("reconcile(plugin, { cluster }): Promise<void>", () => {
       expect(error).to.include(message);
     });
   }
+});
+
+describe("reconcile(plugin) for a plugin that reads the clock", () => {
+  afterEach(() => mock.timers.reset());
+  const NOW = Date.parse("2026-06-01T00:00:00Z");
+  const freezeClock = () => mock.timers.enable({ apis: ["Date"], now: NOW });
+  const inSeconds = () => `${new Date().toISOString().slice(0, 19)}Z`;
+
+  type Annotations = Readonly<Record<string, string>>;
+  /** Applies the annotations that `getDesired` returns to each namespace. */
+  const annotating = (getDesired: (existing: Annotations) => Annotations | undefined) =>
+    definePlugin({
+      name: "annotating",
+      reads: { "v1/namespaces": ({ metadata }) => metadata.annotations ?? {} },
+      writes,
+      reconcile: {
+        resource: "v1/namespaces",
+        async handle({ name, object = {} }, { cluster }) {
+          const annotations = getDesired(object);
+          if (annotations === undefined) return;
+          await cluster.apply("v1/namespaces", {
+            apiVersion: "v1",
+            kind: "Namespace",
+            metadata: { name, annotations },
+          });
+        },
+      },
+    })();
+  const getError = (running: Promise<void>) => running.then(() => "nothing", String);
+
+  const clocks: Record<string, () => string> = {
+    "an RFC 3339 timestamp in seconds": inSeconds,
+    "Date.now()": () => String(Date.now()),
+    "Date()": () => Date(),
+    "Temporal.Now.instant()": () => Temporal.Now.instant().toString({ smallestUnit: "second" }),
+    "Temporal.Now.zonedDateTimeISO()": () => Temporal.Now.zonedDateTimeISO("UTC").toString({ smallestUnit: "second" }),
+  };
+  for (const [what, getTime] of Object.entries(clocks)) {
+    it(`rejects a write of ${what} in each call, even under fake timers`, async () => {
+      const always = annotating(() => ({ time: getTime() }));
+      const ifDifferent = annotating(({ time }) => (time === getTime() ? undefined : { time: getTime() }));
+      for (const prepare of [() => {}, freezeClock]) {
+        prepare();
+        for (const plugin of [always, ifDifferent]) {
+          expect(await getError(reconcile(plugin))).to.match(/its own writes ke(ep|pt) triggering it/);
+        }
+      }
+    });
+  }
+
+  it("rejects a write of the time to another object only if that triggers the same call again", async () => {
+    freezeClock();
+    const stamping = (getKey: (changed: { namespace: string | undefined }) => { name: string | undefined }) =>
+      definePlugin({
+        name: "stamping",
+        reads: { "v1/namespaces": () => true, "v1/configmaps": () => true },
+        writes,
+        reconcile: {
+          resource: "v1/namespaces",
+          watches: { "v1/configmaps": getKey },
+          handle: async ({ name }, { cluster }) =>
+            void (await cluster.apply("v1/configmaps", configMap(name, inSeconds()))),
+        },
+      })();
+    expect(await getError(reconcile(stamping((changed) => ({ name: changed.namespace }))))).to.include(
+      'plugin "stamping" writes the current time to v1/configmaps kept in each call for default',
+    );
+    await reconcile(stamping(() => ({ name: undefined })));
+  });
+
+  const getAge = (time = "") => Date.now() - Date.parse(time);
+  const converging: Record<string, Parameters<typeof annotating>[0]> = {
+    "sets a timestamp once": ({ time }) => (time ? undefined : { time: inSeconds() }),
+    "applies its first timestamp in each call": ({ time = inSeconds() }) => ({ time }),
+    "renews a timestamp after a second": ({ time }) => (getAge(time) < 1_000 ? undefined : { time: inSeconds() }),
+    "records an expiry after a second": ({ time = inSeconds() }) => ({
+      time,
+      ...(getAge(time) >= 1_000 && { expiredAt: inSeconds() }),
+    }),
+  };
+  for (const [what, getDesired] of Object.entries(converging)) {
+    it(`accepts a plugin that ${what}, and stores only what it writes at the test's time`, async () => {
+      freezeClock();
+      const cluster = createFakeCluster();
+      await reconcile(annotating(getDesired), { cluster });
+      const { metadata } = (await cluster.get("v1/namespaces", "default"))!;
+      expect(metadata.annotations).to.deep.equal({ time: "2026-06-01T00:00:00Z" });
+    });
+  }
+
+  it("doesn't repeat the calls of a plugin that never reads the clock", async () => {
+    let calls = 0;
+    await reconcile(annotating(() => ({ done: String(++calls > 0) })));
+    expect(calls, "two calls for each of two namespaces").to.equal(4);
+  });
+
+  it("restores the clocks after concurrent runs, even if one fails", async () => {
+    const getClocks = () => [
+      Date,
+      Object.getOwnPropertyDescriptors(Date),
+      Object.getOwnPropertyDescriptors(Temporal.Now),
+    ];
+    const before = getClocks();
+    const plugins = [annotating(() => undefined), annotating(() => ({ time: inSeconds() }))];
+    const results = await Promise.allSettled(plugins.map((plugin) => reconcile(plugin)));
+    expect(results.map(({ status }) => status)).to.deep.equal(["fulfilled", "rejected"]);
+    expect(getClocks()).to.deep.equal(before);
+  });
 });

@@ -2,6 +2,8 @@ import type { ClusterSource, Plugin } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { PLUGINS_WEBHOOK } from "./admit.ts";
+import { interceptClocks } from "./shifted-clock.ts";
+import { TimestampMonitor } from "./timestamp-monitor.ts";
 
 /** Options for `reconcile`, which tests how a plugin reconciles objects. */
 export interface ReconcileOptions {
@@ -16,9 +18,13 @@ export interface ReconcileOptions {
  * Runs a plugin's reconciler on every object in a test cluster, and repeats for changed objects until the state
  * converges. Doesn't wait for `requeueAfterSeconds`.
  *
+ * If a call reads the clock and triggers itself with a write, the handler is finally called again with `Date` and
+ * `Temporal.Now` shifted by seconds. The writes of these calls aren't sent.
+ *
  * @throws ConfigurationError, GatewrightError as `createServer` does at startup
  * @throws TypeError if the plugin has no `reconcile`
- * @throws the first error of `reconcile.handle`; Error if one object is reconciled more than 100 times
+ * @throws the first error of `reconcile.handle`; Error if one object is reconciled more than 100 times, or if each
+ *   call for it writes the current time and so triggers the next
  * @example
  * const cluster = createFakeCluster({ objects: [namespace] });
  * await reconcile(quota(), { cluster });
@@ -26,15 +32,18 @@ export interface ReconcileOptions {
  */
 export async function reconcile(plugin: Plugin, options: ReconcileOptions = {}): Promise<void> {
   const { cluster = () => createFakeCluster() } = options;
-  const webhooks = { [PLUGINS_WEBHOOK]: { plugins: [plugin] } };
-  // `reconcile: false` turns off the background controllers, so that only the call below reconciles.
-  const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
-  try {
-    if (plugin.definition.reconcile === undefined) {
-      throw new TypeError(`plugin "${plugin.name}" has no reconcile`);
+  const hook = plugin.definition?.reconcile;
+  const monitor = hook && new TimestampMonitor(plugin, hook);
+  const webhooks = { [PLUGINS_WEBHOOK]: { plugins: [monitor?.plugin ?? plugin] } };
+  await interceptClocks(async () => {
+    // `reconcile: false` turns off the background controllers, so that only the calls below reconcile.
+    const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
+    try {
+      if (monitor === undefined) throw new TypeError(`plugin "${plugin.name}" has no reconcile`);
+      await pipeline.reconcile();
+      await monitor.check(() => pipeline.reconcile());
+    } finally {
+      await pipeline.close();
     }
-    await pipeline.reconcile();
-  } finally {
-    await pipeline.close();
-  }
+  });
 }
