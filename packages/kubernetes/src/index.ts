@@ -15,7 +15,9 @@ export type { CertificateAccess, RegistrationAccess } from "./names.ts";
 export {
   certificateClusterPolicyRules,
   certificatePolicyRules,
+  EVENT_RULES,
   registrationPolicyRules,
+  splitLeaseRules,
 } from "./rbac.ts";
 export type { RegisterWebhooksOptions } from "./registration/registration-settings.ts";
 export { registerWebhooks } from "./replica/register-webhooks.ts";

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { defineConversion, definePlugin } from "@gatewright/core";
+import { defineConversion, definePlugin, type PolicyRule } from "@gatewright/core";
 import { type Config, defineConfig } from "@gatewright/server";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
@@ -231,6 +231,100 @@ describe("startTestServer(plane, config)", () => {
     const server = await startTestServer(plane, { ...configure() });
     expect((await createConfigMap()).body.message).to.include(DEFAULT_IDENTITY);
     await server.close();
+  });
+
+  const RBAC = "rbac.authorization.k8s.io";
+  const readSecrets: PolicyRule = { apiGroups: [""], resources: ["secrets"], verbs: ["get"] };
+  let bindingCount = 0;
+  before("create a ClusterRole and a namespace", async () => {
+    await plane.request(`/apis/${RBAC}/v1/clusterroles`, {
+      body: { metadata: { name: "secrets" }, rules: [readSecrets] },
+    });
+    await plane.request("/api/v1/namespaces", { body: { metadata: { name: "team-a" } } });
+  });
+
+  /** Binds a ClusterRole in the request's namespace, which RBAC allows only for those who have its permissions. */
+  const binder = (declarations: object = {}) =>
+    definePlugin({
+      name: "binder",
+      ...declarations,
+      writes: { [`${RBAC}/v1/rolebindings`]: ["create"] },
+      validate: {
+        on,
+        sideEffects: "NoneOnDryRun",
+        async handle({ namespace }, { cluster, deny }) {
+          const binding = {
+            apiVersion: `${RBAC}/v1`,
+            kind: "RoleBinding",
+            metadata: { name: `binding-${bindingCount++}`, namespace },
+            roleRef: { apiGroup: RBAC, kind: "ClusterRole", name: "secrets" },
+          };
+          deny(await cluster.create(`${RBAC}/v1/rolebindings`, binding).then(() => "bound", String));
+        },
+      },
+    })();
+  const bind = async (namespace = "default") =>
+    (await plane.request(`/api/v1/namespaces/${namespace}/configmaps`, { body: { metadata: { name: "a" } } })).body
+      .message;
+  const ESCALATION = "attempting to grant RBAC permissions not currently held";
+
+  it("gives each server only its own plugins' rules, even with the same ServiceAccount", async () => {
+    const start = (name: string, declarations?: object) =>
+      startTestServer(
+        plane,
+        defineConfig({
+          webhooks: {
+            [`${name}.example.com`]: {
+              namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } },
+              plugins: [binder(declarations)],
+            },
+          },
+          registration: { name },
+          deployment: { name: "shop" },
+        }),
+      );
+    const permitted = await start("team-a", { policyRules: [readSecrets] });
+    const restricted = await start("default");
+    try {
+      expect(await bind("default"))
+        .to.include(ESCALATION)
+        .and.include("system:serviceaccount:shop-system:shop");
+      expect(await bind("team-a")).to.match(/bound$/);
+    } finally {
+      await Promise.all([permitted.close(), restricted.close()]);
+    }
+  });
+
+  it("grants namespaced rules only in their namespaces", async () => {
+    const reads = { "v1/secrets": { namespaces: ["team-a"], cache: false } };
+    const server = await startTestServer(plane, configure({}, binder({ reads })));
+    try {
+      expect(await bind("team-a")).to.match(/bound$/);
+      expect(await bind("default")).to.include(ESCALATION);
+    } finally {
+      await server.close();
+    }
+  });
+
+  it("lets a plugin reconcile a namespace that is created later, under a Lease, and records Events", async () => {
+    const seen: string[] = [];
+    const plugin = definePlugin({
+      name: "late",
+      reads: { "v1/secrets": { namespaces: ["late"], keep: () => true } },
+      validate: { on, handle: (_, { deny }) => deny("no") },
+      reconcile: { resource: "v1/secrets", handle: ({ name }) => void seen.push(name) },
+    });
+    const server = await startTestServer(plane, configure({ events: true }, plugin()));
+    try {
+      await plane.request("/api/v1/namespaces", { body: { metadata: { name: "late" } } });
+      await plane.request("/api/v1/namespaces/late/secrets", { body: { metadata: { name: "a" } } });
+      await waitUntil(() => seen.includes("a"), { what: "the reconciler" });
+      await bind("late");
+      const listEvents = async () => (await plane.request("/api/v1/events")).text;
+      await waitUntil(async () => (await listEvents()).includes('"late"'), { what: "the Event" });
+    } finally {
+      await server.close();
+    }
   });
 
   // This test must be the last one.
