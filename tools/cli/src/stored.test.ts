@@ -80,6 +80,28 @@ describe("a snapshot in format 2", () => {
       .to.include("take a new one")
       .and.to.include("1 object: 1 unknown");
   });
+
+  const selection = { namespaces: ["shop"], names: ["settings"], labelSelector: "shared=true" };
+  for (const [title, changes, summary] of [
+    ["is complete for the same namespace, name and labelSelector", {}, "1 warning"],
+    ["is incomplete for another namespace", { namespaces: ["shop", "blog"] }, "1 unknown"],
+    ["is incomplete for another name", { names: ["settings", "private"] }, "1 unknown"],
+    ["is incomplete for another labelSelector", { labelSelector: "shared" }, "1 unknown"],
+  ] as const) {
+    it(title, async () => {
+      const read = `{ keep, ...${JSON.stringify({ ...selection, ...changes })} }`;
+      const plugin = PLUGIN.replace(/const reads = \{.*?\n\};/s, `const reads = { "v1/configmaps": ${read} };`);
+      const file = `${Object.keys(changes)[0] ?? "same"}.mjs`;
+      await folder.write(file, plugin.replace("list(resource)", 'list(resource, { namespace: "shop" })'));
+      await folder.write(
+        "gatewright.yaml",
+        `{ cluster: {}, webhooks: { a.example.com: { plugins: [plugin: ./${file}] } } }`,
+      );
+      const terminal = createTestTerminal({ cwd: folder.path(), stdin: POD });
+      await runGatewright(["review", "-", "--objects", getStoredPath("format-2/snapshot-selector.yaml")], terminal);
+      expect(terminal.out(), terminal.err()).to.include(`1 object: ${summary}\n`);
+    });
+  }
 });
 
 describe("a pending first installation in format 1", () => {
