@@ -57,7 +57,7 @@ export interface ScanReport {
   readonly podChanges: readonly PodChange[];
   readonly errors: readonly ScanError[];
   readonly warnings: readonly ScanWarning[];
-  /** Plugins that did not run, because they have a controller. */
+  /** The reference plugins with a controller, which did not run because they can't judge existing objects. */
   readonly pluginsWithController: readonly string[];
   readonly unlisted: readonly UnlistedResource[];
 }

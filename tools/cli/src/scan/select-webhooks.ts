@@ -3,16 +3,19 @@ import { toPluginEntry } from "../plugin-entry.ts";
 import { getCreationRules } from "./select-resources.ts";
 
 /**
- * Returns the webhooks for `gatewright review --cluster`, and the names of the plugins that are left out because they
- * have a controller. Their reviews rely on the work of this controller, which does not run in the command.
+ * These plugins judge who sends a request, and whether their controller has caught up. Kubernetes records neither for
+ * an existing object, so they would deny valid ones.
  */
+const UNAUDITABLE_PLUGINS = ["namespace-quota", "namespace-tenancy"];
+
+/** Returns the webhooks for `gatewright review --cluster`, and the names of the plugins that it can't run. */
 export async function selectWebhooks(
   webhooks: Webhooks,
 ): Promise<{ selected: Webhooks; pluginsWithController: string[] }> {
   const withController = new Set<string>();
   const filtered = await filterPlugins(webhooks, ({ plugin }, description) => {
     if (getCreationRules(description).length === 0) return false;
-    if (plugin.definition.reconcile === undefined) return true;
+    if (plugin.definition.reconcile === undefined || !UNAUDITABLE_PLUGINS.includes(plugin.name)) return true;
     withController.add(plugin.name);
     return false;
   });
