@@ -151,6 +151,30 @@ describeWithGit("gatewright review --old", () => {
     expect(results).to.deep.equal(["UPDATE k8s/api.yaml api denied"]);
   });
 
+  it("reviews a file that has left a folder as a deletion, but not an excluded one", async () => {
+    const kept = { "a.yaml": pod("a", 5), "db/b.yaml": pod("b", 5) };
+    const inFolder = (name: string, files: Record<string, string>) =>
+      Object.fromEntries(Object.entries(files).map(([file, text]) => [`pair/${name}/${file}`, text]));
+    await writeAll({
+      ...inFolder("new", kept),
+      ...inFolder("old", { ...kept, "gone.yaml": pod("gone", 5), "db/c.yaml": pod("c", 5) }),
+      ...inFolder("renamed/old", { "z.yaml": `${pod("a", 5)}---${pod("b", 5)}---${pod("c", 5)}` }),
+    });
+    const config = ["-c", "../repository/gatewright.yaml"];
+    const run = async (...args: string[]) =>
+      (await review(join(folder.path(), "pair"), [...args, "--old", "old", ...config])).results;
+    const [database, gone] = ["DELETE old/db/c.yaml c allowed", "DELETE old/gone.yaml gone denied"];
+    expect(await run("new")).to.deep.equal([database, gone]);
+    for (const pattern of ["new/db", "./new/db/", "db", "n*/db"]) {
+      expect(await run("new", "--exclude", pattern), pattern).to.deep.equal([gone]);
+    }
+    expect(await run("renamed/old")).to.deep.equal([gone]);
+    expect(await run("new/db", "new/a.yaml")).to.deep.equal([database]);
+    const terminal = createTestTerminal({ cwd: join(folder.path(), "pair") });
+    await runGatewright(["review", "new/db", "--old", "old", ...config], terminal);
+    expect(terminal.out()).to.include("whose deletion is not checked: 2;");
+  });
+
   it("removes fields from the object in --objects that the new manifest no longer has", async () => {
     const old = await folder.write("old.yaml", pod("a", 0));
     const changed = pod("a", 0).replace(", runAsUser: 0", "");
