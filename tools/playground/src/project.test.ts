@@ -69,7 +69,7 @@ describe("an exported project", () => {
       label,
     ).to.deep.equal([shown.result]);
     if (shown.result !== "denied") expect(objects[0]?.patch, label).to.deep.equal(patch);
-    const denials = objects[0]?.messages.filter(({ kind, ofPods }) => kind === "denial" && !ofPods) ?? [];
+    const denials = objects[0]?.messages.filter(({ kind }) => kind === "denial") ?? [];
     const shownDenials = shown.findings.filter(({ kind }) => kind === "denial");
     expect(denials, label).to.have.length(shownDenials.length);
     for (const [index, { message }] of shownDenials.entries()) {
@@ -86,6 +86,23 @@ describe("an exported project", () => {
       }
     });
   }
+
+  it("agrees with the page on a workload whose Pods will be denied", async () => {
+    const spec = "{ template: { spec: { containers: [{ name: a, image: a }] } } }";
+    const manifest = `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: a }, spec: ${spec} }`;
+    const policies = { "no-latest-tag": initialState.policies["no-latest-tag"] ?? expect.fail() };
+    for (const [webhook, result, kind] of [
+      ["", "denied", "denial"],
+      ["podTemplates: off\n", "allowed", "warning"],
+      ["podTemplates: warn\n", "allowed", "warning"],
+    ] as const) {
+      const shown = await expectAgreement({ manifest, policies, webhook }, webhook);
+      expect(shown.result, webhook).to.equal(result);
+      expect(shown.findings.map((finding) => [finding.kind, finding.enforcement])).to.deep.equal([[kind, undefined]]);
+      expect(shown.findings[0]?.message).to.match(/^the Pods will be denied: /);
+      expect(shown.output.at(-1)).to.equal("deployment.apps/a created");
+    }
+  });
 
   it("only warns for built-in policies, in a webhook of their own beside an enforced plugin", async () => {
     const state = { ...initialState, runsCode: true };

@@ -85,6 +85,7 @@ class Dispatcher {
   readonly #patch: PatchOperation[] = [];
   readonly #visited = new Set<Webhook>();
   #rejection: AdmissionStatus | undefined;
+  #rejectedBy: WebhookEndpoint | undefined;
 
   constructor(request: AdmissionRequest, options: ChainOptions) {
     this.#request = request;
@@ -109,7 +110,12 @@ class Dispatcher {
     } catch (error) {
       if (!(error instanceof ConversionError)) throw error;
     }
-    const result = { calls: this.#calls, unchecked: this.#unchecked, rejection: this.#rejection };
+    const result = {
+      calls: this.#calls,
+      unchecked: this.#unchecked,
+      rejection: this.#rejection,
+      rejectedBy: this.#rejectedBy,
+    };
     return { verdict: getVerdict(result), ...result, skipped: this.#skipped, object, patch: this.#patch, discarded };
   }
 
@@ -172,6 +178,7 @@ class Dispatcher {
     }
     if (match.answer === "error" && webhook.failurePolicy === "Fail") {
       this.#rejection ??= toForbidden(current, match.reason);
+      this.#rejectedBy ??= webhook.reviewer.endpoint;
       return "rejected";
     }
     if (match.answer === "no" || match.answer === "error") {

@@ -24,6 +24,8 @@ export interface Admission {
   readonly skipped: readonly Skip[];
   /** Set if the API server itself rejects the request, because a match condition fails or a mutation is invalid. */
   readonly rejection: AdmissionStatus | undefined;
+  /** The webhook whose match condition has failed. */
+  readonly rejectedBy?: WebhookEndpoint | undefined;
   /** The object after the mutating webhooks. */
   readonly object: AdmissionObject | null;
   /** All applied patches, in the version of the request. With `copies`, each is in that of its webhook. */

@@ -108,6 +108,19 @@ export function mountTokenAgain(object: AdmissionObject): AdmissionObject {
   return pod;
 }
 
+/** Removes the token's volume and its mounts from a Pod's spec. */
+export function removeToken(spec: Fields): void {
+  const volume = findTokenVolume(spec);
+  if (volume === undefined) return;
+  const remove = (parent: Fields, field: string) => {
+    const kept = asRecords(parent[field]).filter(({ name }) => name !== volume);
+    if (kept.length > 0) parent[field] = kept;
+    else delete parent[field];
+  };
+  remove(spec, "volumes");
+  for (const container of getContainers(spec)) remove(container, "volumeMounts");
+}
+
 function findTokenVolume(spec: Fields): string | undefined {
   return asRecords(spec["volumes"])
     .map(({ name }) => String(name))

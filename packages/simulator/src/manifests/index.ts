@@ -5,9 +5,11 @@ export { createSubjects, type Subject, type SubjectOptions } from "./create-subj
 export { formatYaml } from "./format-yaml.ts";
 export { type FileError, ManifestError, type Place } from "./manifest-error.ts";
 export { parseManifests } from "./parse-manifests.ts";
+export { listPodDenials, type PodDenial, withoutTemplateResults } from "./pod-denials.ts";
 export type { Changes, NotReviewed, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
 export {
   type OfflineReview,
+  type PodsReview,
   type ReviewSubjectsOptions,
   reviewSubjects,
   type SubjectReview,

@@ -1,4 +1,5 @@
 import jsonPatch from "fast-json-patch";
+import { getPath } from "./unstructured.ts";
 
 /** Matches `labels`, `[0]` or `["app"]` in the path of a field. Captures a key in brackets, without its quotes. */
 const FIELD_SEGMENTS = /\[["']?([^\]]*?)["']?\]|[^.[\]]+/g;
@@ -14,6 +15,11 @@ export function toPointer(field: string): string {
 /** Converts a JSON pointer to the path of a field, such as `metadata.labels[example.com/team]`. */
 export function toField(pointer: string): string {
   return formatField(pointer.split("/").slice(1).map(jsonPatch.unescapePathComponent));
+}
+
+/** Returns the value at a JSON pointer, or undefined. */
+export function getValue(object: unknown, pointer: string): unknown {
+  return getPath(object, ...pointer.split("/").slice(1).map(jsonPatch.unescapePathComponent));
 }
 
 export function formatField(keys: readonly (string | number)[]): string {

@@ -61,6 +61,8 @@ const isNamespaced = ({ kind }: KubernetesObject) => !CLUSTER_SCOPED.test(kind);
 
 /** The beginning of a warning about a denial that is not enforced, or about the Pods of a workload. */
 const NOT_ENFORCED = /^([\w-]+)(?: \(not enforced\))? (?:would deny|will deny the Pods): /;
+/** With `podTemplates: warn`, the server names a field of the workload, and `review` one of the Pods. */
+const TEMPLATE_PATH = /^(image-policy: )spec\.(?:jobTemplate\.spec\.)?template\./;
 
 interface Result {
   readonly isAllowed: boolean;
@@ -83,7 +85,7 @@ function toApiServerResult(applied: AppliedObject): Result {
     message: status < 300 ? "" : body.message.replace(/^admission webhook "[^"]+" denied .*?: /, ""),
     warnings: getWarnings(response)
       .filter((text) => !builtInWarnings.includes(text))
-      .map((text) => text.replace(NOT_ENFORCED, "$1: "))
+      .map((text) => text.replace(NOT_ENFORCED, "$1: ").replace(TEMPLATE_PATH, "$1"))
       .sort(),
     patch: withoutSignature(calls.flatMap(({ outcome }) => outcome.patch)),
   };
@@ -104,6 +106,11 @@ function toReviewResult({ result, messages, patch }: ObjectReview, apiServerMess
   const warnings = own.flatMap(({ kind, plugin, enforcement, message: text }) =>
     enforcement === "warn" ? [`${plugin}: ${text}`] : kind === "warning" ? [text] : [],
   );
+  // With `podTemplates: warn`, the server warns about these denials too.
+  for (const { plugin, message } of messages) {
+    const [, denial] = /^the Pods will be denied: (.*)/.exec(message) ?? [];
+    if (plugin === "image-policy" && denial !== undefined) warnings.push(`${plugin}: ${denial}`);
+  }
   return {
     isAllowed: result === "allowed" || result === "changed",
     message: texts.includes(apiServerMessage) ? apiServerMessage : (texts[0] ?? ""),

@@ -43,8 +43,10 @@ export async function toConfigFile(
 /** Returns undefined for a webhook without plugins. */
 async function toWebhook(settings: Record<string, unknown>, entries: readonly ConfiguredPlugin[]) {
   if (entries.length === 0) return undefined;
-  // A server rejects `podTemplates` if none of the webhook's plugins validates Pods.
+  // A server accepts only `podTemplates: off` if none of the webhook's plugins validates Pods. It has the same effect as
+  // `warn` on a mutator's denial in `gatewright review`.
+  const podTemplates = (settings["podTemplates"] ?? "deny") === "deny" ? undefined : "off";
   const hasPods = await hasPodValidator(entries.map(({ plugin }) => plugin));
   const plugins = entries.map((entry) => ({ plugin: entry.module, ...entry.settings, config: entry.config }));
-  return { ...settings, ...(!hasPods && { podTemplates: undefined }), plugins };
+  return { ...settings, ...(!hasPods && { podTemplates }), plugins };
 }

@@ -1,8 +1,14 @@
 /** Converts the review of one document to the texts that the page shows. */
-import type { AdmissionRequest } from "@gatewright/core";
+import type { AdmissionRequest, WebhookOptions } from "@gatewright/core";
 import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/review";
 import type { Admission, SourceObject, WebhookCall } from "@gatewright/simulator";
-import { type Subject, type SubjectReview, toPointer } from "@gatewright/simulator/manifests";
+import {
+  listPodDenials,
+  type Subject,
+  type SubjectReview,
+  toPointer,
+  withoutTemplateResults,
+} from "@gatewright/simulator/manifests";
 import { diffYaml, toYamlLines } from "@gatewright/ui/yaml";
 import type { Finding, ObjectResult } from "../messages.ts";
 import { findCodeLine, getMessage } from "./issues.ts";
@@ -19,16 +25,25 @@ const RESULTS = { allowed: "allowed", denied: "denied", failed: "error", uncheck
 /** Returns the webhook calls that a real cluster would definitely make. */
 const listCertainCalls = ({ calls }: Admission) => calls.filter(({ uncertainty }) => uncertainty === undefined);
 
-export function toResult(source: SourceObject, subject: Subject, review: SubjectReview): ObjectResult {
+export function toResult(
+  source: SourceObject,
+  subject: Subject,
+  review: SubjectReview,
+  webhooks: Readonly<Record<string, WebhookOptions>>,
+): ObjectResult {
   const { request, validationError } = subject;
   const { verdict, patch } = review;
   const name = request.name ?? request.object?.metadata?.generateName ?? "";
   const response = validationError ? `error: ${validationError.message}` : formatResponse(request, name, review);
+  const podDenials = listPodDenials(review, webhooks);
+  const ownResult = verdict === "allowed" && patch.length > 0 ? "changed" : RESULTS[verdict];
+  const result = podDenials.some(({ kind }) => kind === "denial") ? "denied" : ownResult;
+  const findings = [...listFindings(subject, withoutTemplateResults(review, webhooks)), ...podDenials];
   return {
     title: `${request.kind.kind} ${name}`,
-    result: verdict === "allowed" && patch.length > 0 ? "changed" : RESULTS[verdict],
-    ...(verdict === "unchecked" && { uncheckedReason: "The result depends on something that only a cluster knows." }),
-    ...locateFindings(listFindings(subject, review), source, subject),
+    result,
+    ...(result === "unchecked" && { uncheckedReason: "The result depends on something that only a cluster knows." }),
+    ...locateFindings(findings, source, subject),
     diffs: verdict === "allowed" ? listDiffs(request, review) : [],
     output: verdict === "unchecked" ? [] : [...formatWarnings(request, listCertainCalls(review)), response],
   };
@@ -111,20 +126,22 @@ function toFindings({ outcome }: WebhookCall): Finding[] {
   ];
 }
 
-/** Returns warnings for the Pods of a workload, except those of plugins that have a finding for the workload itself. */
+/**
+ * Returns warnings for the Pods of a workload, except those of plugins that have a finding for the workload itself, and
+ * the enforced denials, which `listPodDenials` has.
+ */
 function toPodFindings(review: SubjectReview, objectFindings: readonly Finding[]): Finding[] {
   return (review.pods ? listAdmissionFindings(review.pods) : [])
     .filter(({ plugin }) => !objectFindings.some((finding) => finding.plugin === plugin))
-    .map(({ kind, message, field, ...finding }): Finding => {
-      // Only findings that aren't enforced have an `enforcement`.
-      const isEnforcedDenial = kind === "denial" && !finding.enforcement;
-      return {
+    .filter(({ kind, enforcement }) => kind !== "denial" || enforcement !== undefined)
+    .map(
+      ({ message, field, ...finding }): Finding => ({
         ...finding,
         kind: "warning",
         ...(field && { field: `${review.pods?.path}.${field}` }),
-        message: `${isEnforcedDenial ? "the Pods will be denied" : "for the Pods"}: ${message}`,
-      };
-    });
+        message: `for the Pods: ${message}`,
+      }),
+    );
 }
 
 /** Returns the last line that kubectl prints for a request. */
