@@ -63,6 +63,15 @@ export function listTenants(namespace: NamespaceObject): Pick<OwnedNamespace, "o
   return ownership.state === "owned" ? ownership : { owners: [], members: [] };
 }
 
+/** Returns the names in the annotation with owners or members, or undefined if it's invalid. */
+export function tryParseNames(text: string): readonly string[] | undefined {
+  try {
+    return parseNames(OWNERS, text || "[]");
+  } catch {
+    return undefined;
+  }
+}
+
 function parseNames(annotation: string, text: string | undefined): readonly string[] {
   const toError = (problem: string) => new Error(`annotation ${annotation} is invalid: ${problem}`);
   if (text === undefined) throw toError("it is missing");

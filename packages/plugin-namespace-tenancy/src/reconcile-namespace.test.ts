@@ -21,7 +21,8 @@ const TENANTS = [["alice"], ["alice", "bob"], ["carol", "bob"], []];
 type Step =
   /** A change that a replica with this clock skew reviews. If it isn't stored, another webhook has denied it. */
   | { type: "change"; tenants: string[]; isStored: boolean; skewMs?: number }
-  | { type: "forge"; tenants: string[] }
+  /** A change without a review. If it has a removal that stands, `remaining` has the expected tenants. */
+  | { type: "forge"; tenants: string[]; remaining?: string[] }
   /** Delivers the next event of a watch. */
   | { type: "deliver"; resource: string }
   /** Replaces the leader by the standby replica, whose caches are behind, or by a new one. */
@@ -100,6 +101,7 @@ async function expectLastApproved(steps: readonly Step[]): Promise<void> {
         }
       } else if (step.type === "forge") {
         await cluster.update(NAMESPACES, withTenants(await get(), step.tenants), { fieldManager });
+        expected = step.remaining ?? expected;
       } else if (step.type === "deliver") {
         leader.deliver(step.resource);
       } else {
@@ -155,6 +157,33 @@ describe("the reconciler of namespace-tenancy with lagging watches", () => {
       ...deliver(NAMESPACES),
       { type: "forge", tenants: ["alice", "bob"] },
       ...deliver(ROLES),
+      ...deliver(NAMESPACES),
+    ]));
+
+  for (const type of ["failover", "restart"] as const) {
+    it(`keeps a member removed without a review, after a ${type} to a replica that has seen him`, () =>
+      expectLastApproved([
+        change("alice", "bob", "carol"),
+        ...deliver(ROLES),
+        ...deliver(NAMESPACES),
+        ...deliver(ROLES),
+        { type: "forge", tenants: ["alice", "carol"], remaining: ["alice", "carol"] },
+        ...deliver(NAMESPACES),
+        { type },
+        ...deliver(NAMESPACES),
+        ...deliver(ROLES, 2),
+      ]));
+  }
+
+  it("doesn't mistake a cached Namespace from before an addition for a removal", () =>
+    expectLastApproved([
+      ...ownedByAlice,
+      change("alice", "bob"),
+      ...deliver(ROLES),
+      ...deliver(NAMESPACES),
+      ...deliver(ROLES, 2),
+      { type: "failover" },
+      ...deliver(ROLES, 5),
       ...deliver(NAMESPACES),
     ]));
 

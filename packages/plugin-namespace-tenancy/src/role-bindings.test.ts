@@ -15,6 +15,7 @@ import {
   roleBinding,
 } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
+import { listTenants } from "./ownership.ts";
 import { APPROVAL_LABEL, ROLE_BINDINGS, ROLES } from "./reads.ts";
 import { getSubjectName, type RoleBinding } from "./role-bindings.ts";
 
@@ -166,6 +167,76 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
       expect(await getAnnotations()).to.include(belongsTo(["alice"]));
       expect(await readBindings()).to.deep.equal(ofAlice);
     }
+  });
+
+  const ci = "system:serviceaccount:ci:deployer";
+  type Lists = [owners: string[], members?: string[]];
+  const REMOVALS: [what: string, approved: Lists, written: Lists, expected: Lists][] = [
+    ["a member's removal", [["alice"], ["bob", "carol"]], [["alice"], ["carol"]], [["alice"], ["carol"]]],
+    ["an owner's removal", [["alice", "bob"]], [["alice"]], [["alice"]]],
+    ["a group's and an account's removal", [["alice", "group:d"], [ci]], [["alice"]], [["alice"]]],
+    ["a demotion", [["alice", "bob"]], [["alice"], ["bob"]], [["alice"], ["bob"]]],
+    [
+      "a removal without its additions",
+      [["alice"], ["bob"]],
+      [
+        ["eve", "alice"],
+        ["eve", "alice"],
+      ],
+      [["alice"]],
+    ],
+    ["a removal without a promotion", [["alice"], ["bob", "carol"]], [["alice", "carol"]], [["alice"], ["carol"]]],
+    ["a removal beside invalid members", [["alice", "bob"], [ci]], [["alice"], [""]], [["alice"], [ci]]],
+    [
+      "a removal beside a forbidden owner",
+      [["alice", "bob"]],
+      [["alice", "group:system:serviceaccounts:team-a"]],
+      [["alice"]],
+    ],
+    ["no removal of all approved owners", [["alice"], ["bob"]], [["bob"]], [["alice"], ["bob"]]],
+  ];
+  for (const [what, approved, written, [owners, members = []]] of REMOVALS) {
+    it(`keeps ${what}, if it wasn't reviewed`, async () => {
+      await createOwned("team-a", ...approved);
+      await reconcile();
+      await forge({ ...belongsTo(...written), [CREATOR]: "eve" });
+      const { allowed } = await send(creates(configMap("team-a"), { user: "bob" }));
+      expect(allowed).to.equal(members.includes("bob"));
+      const expected = {
+        "gatewright-owners": `admin: ${owners}`,
+        ...(members.length > 0 && { "gatewright-members": `edit: ${members}` }),
+      };
+      // Each round is another replica. The last one gets the former tenants again, now as an unreviewed addition.
+      for (const annotations of [undefined, undefined, belongsTo(...approved)]) {
+        if (annotations) await forge(annotations);
+        await reconcile();
+        expect(await readBindings()).to.deep.equal(expected);
+        expect(listTenants(await get("team-a"))).to.deep.include({ owners, members });
+        expect((await getAnnotations())?.[CREATOR] ?? "").to.equal("");
+      }
+    });
+  }
+
+  it("logs an unreviewed removal once, and leaves its annotations as they were written", async () => {
+    await createOwned("team-a", ["alice", "bob", "carol"]);
+    await reconcile();
+    const annotations = { [OWNERS]: '["carol", "alice"]' };
+    await forge(annotations);
+    expect(await reconcile()).to.containSubset([{ namespace: "team-a", formerOwners: '["alice","bob","carol"]' }]);
+    expect(await reconcile()).to.deep.equal([]);
+    expect(await getAnnotations()).to.deep.equal(annotations);
+  });
+
+  it("keeps the owners if undoing an unreviewed removal is allowed, but not stored", async () => {
+    await createOwned("team-a", ["alice"], ["bob"]);
+    await reconcile();
+    await forge(belongsTo(["alice"]));
+    expect((await review("alice", belongsTo(["alice"], ["bob"]))).allowed).to.equal(true);
+    await reconcile();
+    expect(await readBindings()).to.deep.equal(ofAlice);
+    await change(belongsTo(["alice"], ["bob"]));
+    await reconcile();
+    expect(await readBindings()).to.deep.equal({ ...ofAlice, "gatewright-members": "edit: bob" });
   });
 
   it("removes unreviewed owners, and logs a command to reassign valid ones", async () => {

@@ -12,7 +12,7 @@ const MAX_ANNOTATION_BYTES = 262_144;
 
 /** The annotations that an attacker leaves in each namespace, in addition to the padding. */
 const FORGED: Record<string, Record<string, string>> = {
-  "padded-member": { [OWNERS]: '["alice"]', [MEMBERS]: '["mallory"]' },
+  "padded-member": { [OWNERS]: '["alice"]', [MEMBERS]: '["bob","mallory"]' },
   "padded-owner": { [OWNERS]: '["mallory"]' },
   "padded-empty": {},
 };
