@@ -55,3 +55,8 @@ export function toOwnersOnlyProblem(user: User, { name, owners }: OwnedNamespace
 export function toClosedProblem(namespace: string, why: string): Problem {
   return { message: `namespace ${quoteName(namespace)} is closed to all but administrators: ${why}` };
 }
+
+/** Returns the API server's own response to the creation of an existing namespace, which clients such as Helm expect. */
+export function toAlreadyExistsProblem(namespace: string): Problem {
+  return { message: `namespaces ${quoteName(namespace)} already exists`, reason: "AlreadyExists", code: 409 };
+}

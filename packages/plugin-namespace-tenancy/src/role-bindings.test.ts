@@ -322,6 +322,19 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     }
   });
 
+  it("allows the first creations of a name that the cache still has, and records no approvals for further ones", async () => {
+    const attempt = (name: string) => send(creates(namespace(name), { user: "eve" }));
+    const codes = [];
+    for (const name of ["a", "b", "c", "d", "e"]) {
+      await create(NAMESPACES, namespace(name));
+      codes.push((await attempt(name)).status?.code);
+    }
+    expect(codes).to.deep.equal([undefined, undefined, undefined, 409, 409]);
+    expect(await listApprovals()).to.have.length(3);
+    await cluster.delete(NAMESPACES, "e");
+    expect((await attempt("e")).allowed).to.equal(true);
+  });
+
   it("ignores a Role that lacks the approval rule", async () => {
     await createOwned("team-a", ["eve"]);
     const [approval] = (await listApprovals()) as [KubernetesObject];

@@ -133,6 +133,14 @@ describe("maxNamespacesPerOwner", () => {
     expect((await create(replica, "a")).allowed).to.equal(true);
   });
 
+  it("doesn't count the repeated creation of a namespace that somebody else created", async () => {
+    await cluster.create("v1/namespaces", namespace("shared", belongsTo(["alice"])), { fieldManager: "test" });
+    const replica = await start();
+    await create(replica, "shared");
+    for (const name of ["a", "b", "c"]) expect((await create(replica, name)).allowed, name).to.equal(true);
+    expect((await create(replica, "shared")).status).to.include({ code: 409, reason: "AlreadyExists" });
+  });
+
   it("denies dry runs above the limit, but does not count dry runs", async () => {
     const replica = await start();
     for (let count = 0; count <= limit; count++) {

@@ -1,5 +1,5 @@
 import { findApprovedTenants } from "../approvals.ts";
-import { type Context, formatUser, type Problem, type Write } from "../messages.ts";
+import { type Context, formatUser, type Problem, toAlreadyExistsProblem, type Write } from "../messages.ts";
 import { CREATOR, getOwnership } from "../ownership.ts";
 import { formatNames, getHash, isListed, quoteName } from "../users.ts";
 
@@ -22,6 +22,7 @@ export async function reserveNamespace(
   if (!isOwned || isListed(user, [...administrators, ...provisioners])) return [];
   const { username = "" } = user;
   const names = await listCreatedNamespaces(username, context);
+  const alreadyExists = (await context.cluster.list("v1/namespaces")).some(({ metadata }) => metadata.name === name);
 
   // Don't await from here on, so that concurrent requests see each other's reservations.
   const now = Date.now();
@@ -34,12 +35,13 @@ export async function reserveNamespace(
   // Don't count the namespace against itself if the request is repeated.
   names.delete(name);
   if (names.size >= limit) {
+    if (alreadyExists) return [toAlreadyExistsProblem(name)];
     const message =
       `cannot create namespace ${quoteName(name)}: ${formatUser(user)} already has ${names.size} ` +
       `of at most ${limit} namespaces (${formatNames([...names].sort())})`;
     return [{ message }];
   }
-  if (!dryRun && name.length <= MAX_NAME_LENGTH) reservations.set(name, { creatorHash, time: now });
+  if (!dryRun && !alreadyExists && name.length <= MAX_NAME_LENGTH) reservations.set(name, { creatorHash, time: now });
   return [];
 }
 
