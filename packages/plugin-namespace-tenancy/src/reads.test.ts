@@ -12,6 +12,19 @@ describe("namespace-tenancy: the cache of Namespaces", () => {
     expect(keep("x".repeat(1024)).remainingFinalizers).to.have.length(1024);
     expect(keep("x".repeat(1025)).remainingFinalizers).to.equal("");
   });
+
+  for (const type of ["ContentFailure", "DiscoveryFailure", "GroupVersionParsingFailure"]) {
+    it(`drops that message while it's incomplete because of a ${type}`, () => {
+      const keep = (status: string) => {
+        const conditions = [
+          { type: `NamespaceDeletion${type}`, status },
+          { type: "NamespaceFinalizersRemaining", status: "True", message: "some" },
+        ];
+        return reads["v1/namespaces"]({ metadata: { name: "team-a" }, status: { conditions } } as never);
+      };
+      expect([keep("True").remainingFinalizers, keep("False").remainingFinalizers]).to.deep.equal(["", "some"]);
+    });
+  }
 });
 
 describe("namespace-tenancy: the cache of RoleBindings", () => {
