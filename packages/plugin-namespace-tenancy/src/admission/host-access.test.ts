@@ -34,6 +34,27 @@ describe("host access", () => {
     ["capability:SYS_ADMIN", adding("CHOWN", "cap_sys_admin")],
     ["capability:ALL", adding("all")],
     ["priorityClassName:system-node-critical", workload({ priorityClassName: "system-node-critical" })],
+    ["hostPID", { spec: { hostPID: true } }],
+    ["hostIPC", { spec: { hostIPC: true } }],
+    ["hostNetwork", { spec: { hostNetwork: true } }],
+    ["privileged", { spec: privileged }],
+    ["privileged", { spec: { containerSecurityContext: { privileged: true } } }],
+    ["hostProcess", { spec: hostProcess }],
+    ["hostProcess", { spec: { podSecurityContext: hostProcess.securityContext } }],
+    ["capability:BPF", { spec: { securityContext: { capabilities: { add: ["BPF"] } } } }],
+    ["hostPort:53", { spec: { ports: [{ hostPort: 53 }] } }],
+    ["hostPath:/", { spec: { extraVolumes: [{ hostPath: { path: "/" } }] } }],
+    ["priorityClassName:system-node-critical", { spec: { priorityClassName: "system-node-critical" } }],
+    ["hostNetwork", { spec: { nodeSets: [{ podTemplate: { spec: { hostNetwork: true } } }] } }],
+    ["hostNetwork", { spec: { podTemplate: { hostNetwork: true } } }],
+    ["hostPID", { spec: { agent: { image: "a", hostPID: true } } }],
+    ["privileged", { spec: { container: privileged } }],
+    ["httpGet.host:127.0.0.1", withContainer({ livenessProbe: { httpGet: { host: "127.0.0.1" } } })],
+    ["tcpSocket.host:localhost", withContainer({ readinessProbe: { tcpSocket: { host: "localhost" } } })],
+    ["httpGet.host:a", withContainer({ startupProbe: { httpGet: { host: "a" } } }, "initContainers")],
+    ["httpGet.host:a", withContainer({ lifecycle: { postStart: { httpGet: { host: "a" } } } })],
+    ["tcpSocket.host:a", withContainer({ lifecycle: { preStop: { tcpSocket: { host: "a" } } } })],
+    ["httpGet.host:a", { spec: { livenessProbe: { httpGet: { host: "a" } } } }],
   ] as const) {
     it(`denies ${JSON.stringify(object)}`, () => {
       expect(getDenial(object)).to.include(`may not add ${access} in namespace "team-a"`);
@@ -46,6 +67,8 @@ describe("host access", () => {
       null,
       workload({ hostNetwork: false, hostUsers: true, priorityClassName: "high" }),
       withContainer({ securityContext: { privileged: false }, ports: [{ containerPort: 80, hostPort: 0 }] }),
+      withContainer({ livenessProbe: { httpGet: { host: "", httpHeaders: [{ name: "Host", value: "a" }] } } }),
+      { spec: { hostNetwork: false, securityContext: { privileged: false }, priorityClassName: "high" } },
       adding("NET_BIND_SERVICE", "NET_ADMIN", "NET_RAW", "IPC_LOCK", "SYS_PTRACE", "SYS_NICE", "SYS_RESOURCE"),
     ]) {
       expect(getDenial(object), JSON.stringify(object)).to.equal(undefined);
@@ -57,6 +80,7 @@ describe("host access", () => {
       { spec: { role: "admin", privileged: true, hostPort: 5432, capabilities: { add: ["ALL"] } } },
       { spec: { values: { exporter: { enabled: false, hostNetwork: true, hostPath: { path: "/" }, ...privileged } } } },
       { spec: { matchLabels: { priorityClassName: "system-node-critical" } } },
+      { spec: { host: "a", httpGet: { host: "a" }, ports: [80], livenessProbe: true, lifecycle: "a" } },
       { status: workload({ hostPID: true }) },
       { spec: { containers: [null, 1, { ports: "80", securityContext: { capabilities: { add: [1] } } }] } },
     ]) {
@@ -71,6 +95,13 @@ describe("host access", () => {
     expect(getDenial(workload({}), one)).to.equal(undefined);
     expect(getDenial(workload({ containers: [container("a"), container("b")] }), one)).to.include("privileged");
     expect(getDenial(mounting("/"), mounting("/var/log"))).to.include("hostPath:/ ");
+  });
+
+  it("lets an existing probe change its path and port, but not its host", () => {
+    const probing = (httpGet: object) => withContainer({ livenessProbe: { httpGet } });
+    const old = probing({ host: "a", port: 80 });
+    expect(getDenial(probing({ host: "a", port: 81, path: "/livez" }), old)).to.equal(undefined);
+    expect(getDenial(probing({ host: "b", port: 80 }), old)).to.include("omit the host");
   });
 
   it("finds access at a depth that would overflow the stack, and keeps a path on one line", () => {

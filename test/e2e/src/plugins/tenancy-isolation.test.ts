@@ -162,6 +162,8 @@ describe("namespace-tenancy keeps tenants apart", () => {
       { hostNetwork: true },
       { hostPID: true },
       { hostIPC: true },
+      { containers: [toContainer({ livenessProbe: { httpGet: { host: "127.0.0.1", port: 80 } } })] },
+      { containers: [toContainer({ lifecycle: { preStop: { httpGet: { host: "localhost", port: 80 } } } })] },
       { priorityClassName: "system-cluster-critical" },
       { priorityClassName: "system-node-critical" },
     ];
@@ -206,6 +208,30 @@ describe("namespace-tenancy keeps tenants apart", () => {
         );
       }
       await kubectl("run", "web", "--image=nginx", `--namespace=${name}`, "--as=tina");
+    });
+
+    it("is denied in the spec of a custom resource, and an existing one can still be updated", async () => {
+      const crds = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+      const group = "hosts.example.com";
+      const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+      const versions = [{ name: "v1", served: true, storage: true, schema }];
+      const spec = { group, scope: "Namespaced", names: { kind: "Agent", plural: "agents" }, versions };
+      await expectStatus(send("admin", crds, { body: { metadata: { name: `agents.${group}` }, spec } }), 201);
+      const roles = `${RBAC}/namespaces/${name}/roles`;
+      const rules = [{ apiGroups: [group], resources: ["agents"], verbs: ["*"] }];
+      await expectStatus(send("admin", roles, { body: { metadata: { name: "agents" }, rules } }), 201);
+      await kubectl("create", "rolebinding", "agents", "--role=agents", "--user=tina", `--namespace=${name}`);
+      const path = `/apis/${group}/v1/namespaces/${name}/agents`;
+      await untilStatus("tina", path, 200);
+      const toAgent = (spec: object) => ({
+        body: { apiVersion: `${group}/v1`, kind: "Agent", metadata: { name: "a" }, spec },
+      });
+      await expectStatus(send("admin", path, toAgent({ hostPID: true })), 201);
+      await expectStatus(patch("tina", `${path}/a`, { spec: { version: 2 } }), 200);
+      for (const access of [{ hostPID: true }, { hostNetwork: true }, { securityContext: { privileged: true } }]) {
+        await expectStatus(send("tina", path, toAgent(access)), 403, "tenants may not add");
+      }
+      await expectStatus(send("admin", `${crds}/agents.${group}`, { method: "DELETE" }), 200);
     });
 
     it("needs an administrator's label, and an existing Deployment keeps rolling out without it", async () => {
