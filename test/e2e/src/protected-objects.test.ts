@@ -120,6 +120,46 @@ describe("protected-objects", () => {
     }
   });
 
+  it("protects a volume only with Retain, and blocks neither its binding nor its claim's deletion in an outage", async () => {
+    const server = await serve();
+    const name = `reclaimed-${bed.namespace}`;
+    const accessModes = ["ReadWriteOnce"];
+    const capacity = { storage: "1Gi" };
+    const spec = {
+      accessModes,
+      capacity,
+      nfs: { server: "localhost", path: "/" },
+      persistentVolumeReclaimPolicy: "Delete",
+    };
+    const volume = { apiVersion: "v1", kind: "PersistentVolume", metadata: { name }, spec };
+    const labeled = await bed.kubectl(["create", "--dry-run=server", "-f", "-"], {
+      ...volume,
+      metadata: { name, labels },
+    });
+    await create(volume);
+    const label = () => kubectl(`label pv/${name} ${LABEL}=true`);
+    const { stderr } = await label();
+    for (const text of [stderr, labeled.stderr]) expect(text).to.include("(Forbidden)").and.include("must be Retain");
+    const remedy = /kubectl (.*)/.exec(stderr)?.[1]?.replaceAll("'", "") ?? expect.fail(stderr);
+    expect(await kubectl(remedy)).to.include({ exitCode: 0 });
+    expect(await label()).to.include({ exitCode: 0 });
+    expect((await kubectl(remedy.replace("Retain", "Delete"))).stderr).to.include("must be Retain");
+
+    await server.close();
+    const untilPhase = (phase: string) =>
+      waitUntil(
+        async () => (await bed.plane.request(`/api/v1/persistentvolumes/${name}`)).body.status.phase === phase,
+        {
+          what: `the phase ${phase}`,
+        },
+      );
+    const claim = { accessModes, resources: { requests: capacity }, volumeName: name };
+    await create({ apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name }, spec: claim });
+    await untilPhase("Bound");
+    expect(await kubectl(`delete pvc/${name} --wait=false`)).to.include({ exitCode: 0 });
+    await untilPhase("Released");
+  });
+
   it("can't read Secrets or ConfigMaps, and reads only the CRDs of listed resources", async () => {
     const plugins = [protectedObjects({ resources: ["example.com/v1/disks", "networking.k8s.io/v1/ingresses"] })];
     const { policyRules } = await describeServer({ webhooks: { "a.example.com": { plugins } } });
