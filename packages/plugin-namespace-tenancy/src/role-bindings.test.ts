@@ -203,8 +203,8 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
       const { allowed } = await send(creates(configMap("team-a"), { user: "bob" }));
       expect(allowed).to.equal(members.includes("bob"));
       const expected = {
-        "gatewright-owners": `admin: ${owners}`,
-        ...(members.length > 0 && { "gatewright-members": `edit: ${members}` }),
+        "gatewright-owners": `admin: ${owners.join()}`,
+        ...(members.length > 0 && { "gatewright-members": `edit: ${members.join()}` }),
       };
       // Each round is another replica. The last one gets the former tenants again, now as an unreviewed addition.
       for (const annotations of [undefined, undefined, belongsTo(...approved)]) {

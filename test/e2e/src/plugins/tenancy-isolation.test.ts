@@ -223,8 +223,8 @@ describe("namespace-tenancy keeps tenants apart", () => {
       await kubectl("create", "rolebinding", "agents", "--role=agents", "--user=tina", `--namespace=${name}`);
       const path = `/apis/${group}/v1/namespaces/${name}/agents`;
       await untilStatus("tina", path, 200);
-      const toAgent = (spec: object) => ({
-        body: { apiVersion: `${group}/v1`, kind: "Agent", metadata: { name: "a" }, spec },
+      const toAgent = (fields: object) => ({
+        body: { apiVersion: `${group}/v1`, kind: "Agent", metadata: { name: "a" }, spec: fields },
       });
       await expectStatus(send("admin", path, toAgent({ hostPID: true })), 201);
       await expectStatus(patch("tina", `${path}/a`, { spec: { version: 2 } }), 200);
