@@ -8,9 +8,13 @@ import namespaceTenancy from "./index.ts";
 
 const ROLES = "rbac.authorization.k8s.io/v1/roles";
 const ROLE_BINDINGS = "rbac.authorization.k8s.io/v1/rolebindings";
+const LEASES = "coordination.k8s.io/v1/leases";
 
+const OWNERS = "tenancy.gatewright.dev/owners";
 const MEMBERS = "tenancy.gatewright.dev/members";
 const STORED = "tenancy.gatewright.dev/stored";
+const VERSION = "tenancy.gatewright.dev/version";
+const TIME = "tenancy.gatewright.dev/time";
 
 const tenancy = () => namespaceTenancy({ allowedNames: ["team-*"] });
 
@@ -31,6 +35,25 @@ async function listWriters(cluster: ClusterConnection, namespace: string): Promi
     if ((await admit([tenancy()], creates(configMap, { user }), { cluster })).allowed) writers.push(user);
   }
   return writers;
+}
+
+/**
+ * Expects that the plugin has written a stored object again, as the old replicas of a rollout must read it.
+ *
+ * @param changes - the annotations that differ from the stored ones
+ */
+async function expectRewritten(
+  cluster: ClusterConnection,
+  resource: string,
+  stored: KubernetesObject | undefined,
+  changes?: object,
+): Promise<void> {
+  const { metadata, ...content } = stored ?? expect.fail();
+  const { name = "", namespace, labels, annotations } = metadata;
+  const written = await cluster.get(resource, name, { namespace });
+  expect(written).to.deep.include(content);
+  expect(written?.metadata?.labels).to.deep.equal(labels);
+  expect(written?.metadata?.annotations ?? {}).to.deep.equal({ ...annotations, ...changes });
 }
 
 // alice created each namespace, and added bob and the group `developers` as members.
@@ -67,6 +90,7 @@ describe("namespace-tenancy's objects in format 1", () => {
     const write = apply.mock.calls.find((call) => call.arguments[0] === ROLE_BINDINGS);
     const stored = objects.find(({ kind }) => kind === "RoleBinding");
     expect([write?.arguments[2].fieldManager]).to.deep.equal(listApplyManagers(stored));
+    await expectRewritten(cluster, ROLE_BINDINGS, stored);
   });
 
   it("restore forged annotations from the approval", async () => {
@@ -87,6 +111,27 @@ describe("namespace-tenancy's objects in format 1", () => {
     expect(await listWriters(cluster, "team-a")).to.deep.equal(["alice", "bob"]);
   });
 
+  it("get the same approval again, with the version of their Namespace", async () => {
+    const cluster = openCluster(without("Role"));
+    await reconcile(tenancy(), { cluster });
+    const version = (await cluster.get("v1/namespaces", "team-a"))?.metadata?.resourceVersion;
+    const stored = objects.find(({ kind }) => kind === "Role");
+    await expectRewritten(cluster, ROLES, stored, { [VERSION]: version, [TIME]: new Date().toISOString() });
+  });
+
+  it("get the same pending approval for the same change", async () => {
+    const annotations = { ...changed.metadata?.annotations, [MEMBERS]: '["bob","group:developers"]' };
+    const before = { ...changed, metadata: { ...changed.metadata, annotations } };
+    const cluster = openCluster([before, ...objects.filter((object) => object !== changed && object !== pending)]);
+    const version = (await cluster.get("v1/namespaces", "team-pending"))?.metadata?.resourceVersion;
+    const withVersion = (object: KubernetesObject) => ({
+      ...object,
+      metadata: { ...object.metadata, resourceVersion: version },
+    });
+    await admit([tenancy()], updates(withVersion(before), withVersion(changed), { user: "alice" }), { cluster });
+    await expectRewritten(cluster, ROLES, pending, { [VERSION]: version, [TIME]: new Date().toISOString() });
+  });
+
   it("complete a change whose approval is still pending", async () => {
     const cluster = openCluster(objects);
     await reconcile(tenancy(), { cluster });
@@ -98,7 +143,7 @@ describe("namespace-tenancy's objects in format 1", () => {
 
   it("keep a pending approval until its write is stored", async () => {
     // A fake cluster's resourceVersions start at 1,000, so move the write into its future.
-    const annotations = { ...pending.metadata?.annotations, "tenancy.gatewright.dev/version": "9999" };
+    const annotations = { ...pending.metadata?.annotations, [VERSION]: "9999" };
     const later = { ...pending, metadata: { ...pending.metadata, name: "later", uid: "later", annotations } };
     const cluster = openCluster([...objects, later]);
     await reconcile(tenancy(), { cluster });
@@ -135,8 +180,24 @@ describe("namespace-tenancy's records of deleted names in format 1", () => {
   const records = readStoredObjects("format-1/tenancy-names.json");
   const consent = { "gatewright.dev/reuse-name": "9b9ac120-a7aa-4a3a-8fad-e3aa8ee4f151" };
   const toTenants = (owner: string, ...members: string[]) => ({
-    "tenancy.gatewright.dev/owners": JSON.stringify([owner]),
+    [OWNERS]: JSON.stringify([owner]),
     [MEMBERS]: JSON.stringify(members),
+  });
+
+  it("are written again for the same history", async () => {
+    const plugin = namespaceTenancy({ allowedNames: ["team-*"], administrators: ["root"], provisioners: ["argo"] });
+    const { creationTimestamp } = records[0]?.metadata ?? {};
+    const metadata = { name: "team-a", uid: consent["gatewright.dev/reuse-name"], creationTimestamp };
+    const cluster = openCluster([{ apiVersion: "v1", kind: "Namespace", metadata }]);
+    const first = { ...toTenants("alice", "bob"), "tenancy.gatewright.dev/creator": "argo" };
+    for (const annotations of [first, { ...first, [OWNERS]: '["alice","carol"]', [MEMBERS]: '["bob","dave"]' }]) {
+      const before = (await cluster.get("v1/namespaces", "team-a")) ?? expect.fail();
+      const after = { ...before, metadata: { ...before.metadata, annotations } };
+      await admit([plugin], updates(before, after, { user: "root" }), { cluster });
+      await cluster.update("v1/namespaces", after, { fieldManager: "test" });
+      await reconcile(plugin, { cluster });
+    }
+    await expectRewritten(cluster, LEASES, records[0]);
   });
 
   for (const [user, name, annotations, expected] of [
