@@ -216,7 +216,7 @@ describe("startRegistration(options, context), on a real API server, while no we
       await untilGone();
     });
 
-    it("unregisters at once if the Role doesn't let the server watch its Deployment", async () => {
+    it("fails closed if the server may not watch its Deployment, until it shuts down without one", async () => {
       await cluster.install();
       const patch = [{ op: "replace", path: "/rules/1/verbs", value: ["get"] }];
       await kubectl("patch", "role", "gatewright", "-n", NAMESPACE, "--type=json", "-p", JSON.stringify(patch));
@@ -224,6 +224,10 @@ describe("startRegistration(options, context), on a real API server, while no we
       expect(server.registration.unready()).to.deep.equal([]);
       await server.untilLogged(`cannot watch the resource; retrying {"resource":"${DEPLOYMENTS}"`);
       await kubectl("delete", "service", "gatewright", "-n", NAMESPACE);
+      await server.untilLogged("warn: the Service was deleted");
+      expect(await cluster.allowsWrites()).to.equal(false);
+      await kubectl("delete", "deployment", "gatewright", "-n", NAMESPACE, "--cascade=foreground");
+      await server.registration.close();
       await untilGone();
     });
   });

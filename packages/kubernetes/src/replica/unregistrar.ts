@@ -29,8 +29,8 @@ export class Unregistrar implements Unregistration {
   /** The Service's name, once it's known to be gone. */
   #missingService: string | undefined;
   #isAccountDeleted = false;
-  /** Undefined without the permission to watch it, too. The Service's deletion alone then counts as an uninstall. */
-  #deployment: KubernetesObject | undefined;
+  /** Whether the Deployment is known to be missing, being deleted or scaled to 0. */
+  #isDeploymentLeaving = false;
   /** Resolves when all deletions of the configurations that watch events have started are over. */
   #unregistering: Promise<unknown> = Promise.resolve();
 
@@ -51,10 +51,7 @@ export class Unregistrar implements Unregistration {
     }
     if (clientConfig.service === undefined) return;
     this.#watchService(clientConfig.service, onChange);
-    this.#watch(DEPLOYMENTS, ownName, (liveDeployment) => {
-      this.#deployment = liveDeployment;
-      if (this.#isDeploymentLeaving()) this.#unregisterIfUninstalled();
-    });
+    this.#watchDeployment(ownName);
   }
 
   /** Stops the watches. */
@@ -72,7 +69,7 @@ export class Unregistrar implements Unregistration {
     const isDeadlock =
       blocksInOwnNamespace(endpoints, "CREATE", ["services", "endpointslices"]) ||
       blocksInOwnNamespace(endpoints, "DELETE", ["deployments"]);
-    return isDeadlock || this.#isDeploymentLeaving() ? `Service ${this.#missingService} was deleted` : undefined;
+    return isDeadlock || this.#isDeploymentLeaving ? `Service ${this.#missingService} was deleted` : undefined;
   }
 
   onUnregister(listener: () => void): void {
@@ -146,8 +143,15 @@ export class Unregistrar implements Unregistration {
     return undefined;
   }
 
-  #isDeploymentLeaving(): boolean {
-    return getRolloutStatus(this.#deployment, this.#task.settings.installation).state === "leaving";
+  #watchDeployment(selection: { name: string; namespace: string }): void {
+    const onChange = (deployment: KubernetesObject | undefined): void => {
+      this.#isDeploymentLeaving = getRolloutStatus(deployment, this.#task.settings.installation).state === "leaving";
+      if (this.#isDeploymentLeaving) this.#unregisterIfUninstalled();
+    };
+    const cache = this.#watch(DEPLOYMENTS, selection, onChange);
+    void cache.synced.then(() => {
+      if (cache.size() === 0) onChange(undefined);
+    });
   }
 
   #watchService({ name, namespace }: { name: string; namespace: string }, onChange: () => void): void {
