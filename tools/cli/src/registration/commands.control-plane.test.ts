@@ -56,6 +56,16 @@ describe("gatewright register and unregister, with a real API server", () => {
     expect([exitCode, stdout.match(/created \(server dry run\)/g)?.length]).to.deep.equal([0, 2]);
   });
 
+  it("accepts --ca-file with automatic registration only for --dry-run", async () => {
+    const args = ["-c", "automatic.yaml", "--ca-file", "ca.crt", ...kubeconfigArgs()];
+    const { code, err } = await run("register", ...args);
+    expect([code, err]).to.deep.equal([
+      2,
+      "the server registers its own CA: remove --ca-file, or set registration: false\n",
+    ]);
+    expect(await run("register", ...args, "--dry-run")).to.include({ code: 0, err: "" });
+  });
+
   it("reports webhooks that the API server rejects, without waiting for the rollout that they stall", async () => {
     const typo = `${FILE}    matchConditions: [{ name: typo, expression: "request.name.startswith('a')" }]\n`;
     const { code, out, err } = await run("register", "-c", await folder.write("typo.yaml", typo), ...kubeconfigArgs());
