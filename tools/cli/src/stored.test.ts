@@ -1,12 +1,16 @@
+import { symlink } from "node:fs/promises";
+import { join } from "node:path";
 import type { KubernetesObject } from "@gatewright/core";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { withReachability } from "@gatewright/test-helpers";
-import { getStoredPath, readStoredObjects, useStoredCluster } from "@gatewright/test-helpers/stored";
+import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
+import { getStoredPath, readStoredObjects, readStoredText, useStoredCluster } from "@gatewright/test-helpers/stored";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useConfigurationFolder } from "../test/configuration-folder.ts";
 import { createTestTerminal } from "../test/test-terminal.ts";
 import { runGatewright } from "./run-gatewright.ts";
+import { checkDifferences } from "./status/check-differences.ts";
 import { checkRegistration } from "./status/check-registration.ts";
 
 const CONFIG = `
@@ -116,5 +120,29 @@ describe("a pending first installation in format 1", () => {
       "gatewright-system/gatewright",
     );
     expect(registration).to.deep.equal({ state: "pending" });
+  });
+});
+
+describe("the record of a registration in format 2", () => {
+  const openCluster = useStoredCluster();
+  const createFolder = useConfigFolders();
+  const image: Record<string, string> = JSON.parse(readStoredText("format-2/record-sources.json"));
+
+  async function compare(files: Record<string, string>): Promise<string> {
+    const cwd = await createFolder({ ...files, "package.json": '{ "type": "module" }' });
+    await symlink(join(import.meta.dirname, "../node_modules"), join(cwd, "node_modules"));
+    const cluster = openCluster(readStoredObjects("format-2/webhook-configurations-record.json"));
+    const installation = { name: "gatewright", namespace: "gatewright-system", config: "gatewright.config.ts" };
+    const rows = await checkDifferences({ cwd }, cluster, installation);
+    return rows.map(({ status, details }) => `${status}: ${details}`).join("\n");
+  }
+
+  it("matches the sources that it was written for", async () => {
+    expect(await compare(image)).to.match(/^ok: .*compared 2 source files/);
+  });
+
+  it("reveals a changed plugin", async () => {
+    const changed = { ...image, "plugins/deny.ts": `${image["plugins/deny.ts"]?.replace("= 7", "= 8")}` };
+    expect(await compare(changed)).to.match(/^error: the Pods run another version of plugins\/deny\.ts/);
   });
 });

@@ -1,12 +1,14 @@
 /** Stores the record of what each webhook was registered for, in an annotation of its webhook configuration. */
-import { createHash } from "node:crypto";
+import { createHash, createHmac } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { KubernetesObject, WebhookEndpoint } from "@gatewright/core";
-import { addRecordId, type RegistrationRecord } from "@gatewright/core/config";
+import { addRecordId, type RecordedSources, type RegistrationRecord, type SourceHashes } from "@gatewright/core/config";
 
 /** JSON, in gzip and base64. An object's annotations have 256 KiB, which the JSON of many webhooks would exceed. */
 const RECORD_ANNOTATION = "gatewright.dev/record";
 const MAX_JSON_BYTES = 32 * 2 ** 20;
+/** Change this whenever the same files get other hashes, so that versions don't mistake that for a stale image. */
+const SOURCES_VERSION = "1";
 
 /** @internal */
 export interface StoredRecord extends RegistrationRecord {
@@ -31,8 +33,25 @@ export function withRecordedPath(endpoint: WebhookEndpoint, record: StoredRecord
   return { ...endpoint, path: addRecordId(endpoint.path, record.id) };
 }
 
+/**
+ * Returns the checksums of source files for a record. A file can contain a password, so their key is the Deployment's
+ * uid: it's random, the webhook configurations don't have it, and unlike the private key, the CLI can read it.
+ */
+export function toRecordedSources(
+  sources: SourceHashes | undefined,
+  deployment: KubernetesObject | undefined,
+): RecordedSources | undefined {
+  const key = deployment?.metadata?.uid;
+  if (sources === undefined || key === undefined) return undefined;
+  const sign = (text: string) => createHmac("sha256", key).update(text).digest("hex");
+  const files = [...sources]
+    .filter(([, hashes]) => hashes.length > 0)
+    .map(([name, hashes]) => [name, hashes.map((sourceHash) => sign(sourceHash).slice(0, 4))] as const);
+  return { keyId: sign(SOURCES_VERSION).slice(0, 16), files: Object.fromEntries(files) };
+}
+
 export function toRecordAnnotation(record: StoredRecord | undefined): Record<string, string> {
-  if (record === undefined || record.calls.length === 0) return {};
+  if (record === undefined || (record.calls.length === 0 && record.sources === undefined)) return {};
   return { [RECORD_ANNOTATION]: gzipSync(JSON.stringify(record)).toString("base64") };
 }
 

@@ -10,3 +10,4 @@ export type { Versions } from "../loader/core-version.ts";
 export type { FindTranspiler } from "../loader/import-config.ts";
 export { inspectConfigFile, readUncheckedConfig } from "../loader/load-config-file.ts";
 export { type InspectedConfigFile, type InspectOptions, inspectDefinedConfig } from "../loader/parse-config.ts";
+export { hashSources } from "../sources/hash-sources.ts";

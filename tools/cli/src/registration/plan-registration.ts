@@ -1,6 +1,6 @@
 import { dirname, join, resolve } from "node:path";
 import type { DesiredRegistration, RegistrationSettings } from "@gatewright/kubernetes/registration";
-import type { InspectedConfigFile } from "@gatewright/server/config";
+import { hashSources, type InspectedConfigFile } from "@gatewright/server/config";
 import { DEFAULT_PORT } from "../arguments/cluster.ts";
 import { readRegistration } from "../arguments/read-registration.ts";
 import { getCertificateSecretName } from "../manifests/objects/certificate.ts";
@@ -28,7 +28,7 @@ export interface RegistrationPlan extends DesiredRegistration {
 }
 
 /**
- * Like `readRegistration`, but adds the port and the CA.
+ * Like `readRegistration`, but adds the port, the CA, and the sources to compare.
  *
  * @param caFile - CA to use instead of the configured one; relative to the terminal's folder
  * @param namespace - namespace of the server if the file does not contain it
@@ -46,7 +46,8 @@ export async function planRegistration(
     if (caFile === undefined) return resolveCaSource(inspected, registration.settings);
     return { kind: "pem", pem: await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`) };
   };
-  return { ...registration, port, findCa };
+  const sources = registration.isSelfRegistering ? await hashSources(inspected) : undefined;
+  return { ...registration, port, findCa, sources };
 }
 
 async function resolveCaSource(

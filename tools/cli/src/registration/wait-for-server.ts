@@ -111,7 +111,7 @@ function describeDifferences(
     return `the server has not registered its webhooks\n${cause ?? getStatusAdvice(settings)}`;
   }
   return [
-    "the server has registered other webhooks than the file has:",
+    "the server differs from the file:",
     ...differences.map((difference) => `  ${difference}`),
     cause ?? `if the server cannot register, gatewright status shows why. Otherwise, ${getDifferenceAdvice(settings)}`,
   ].join("\n");

@@ -6,6 +6,7 @@ import {
   DEPLOYMENTS,
   type RegistrationSettings,
 } from "@gatewright/kubernetes/registration";
+import { hashSources } from "@gatewright/server/config";
 import { readRegistration } from "../arguments/read-registration.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { listConfigurations } from "./read-installation.ts";
@@ -28,15 +29,16 @@ export function checkDifferences(
     const { settings, isSelfRegistering } = registration;
     if (!isSelfRegistering || settings.isDeploymentOptional || settings.namespace !== namespace) return [];
     if ((await listConfigurations(connection, settings.installation)).length === 0) return [];
-    const comparison = await compareRegistration(connection, registration);
+    const sources = await hashSources(registration.inspected);
+    const comparison = await compareRegistration(connection, { ...registration, sources });
     if (comparison.state === "failed") return [toRow("error", comparison.reason)];
-    const { differences, warnings, isPending } = comparison;
+    const { differences, warnings, isPending, scope } = comparison;
     if (isPending) return [];
     const warningRows = warnings.map((warning) => toRow("warning", warning));
     if (differences.length === 0) {
       return warnings.length > 0
-        ? warningRows
-        : [toRow("ok", `the registered plugins, rules and selectors match ${config}`)];
+        ? [...warningRows, toRow("warning", scope)]
+        : [toRow("ok", `the registered plugins, rules and selectors match ${config}; ${scope}`)];
     }
     const deployment = await connection.get(DEPLOYMENTS, name, { namespace });
     const isRollingOut = createRolloutCheck({ ...settings, settleMs: 0 })(deployment).state === "waiting";

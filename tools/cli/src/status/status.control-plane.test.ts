@@ -1,12 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { waitForAuthorizer } from "@gatewright/test-helpers";
+import { startTcpProxy, waitForAuthorizer } from "@gatewright/test-helpers";
+import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { useConfigurationFolder } from "../../test/configuration-folder.ts";
 import { getOwnAddress, startReplicas } from "../../test/replicas.ts";
+import { type GatewrightProcess, startGatewright } from "../../test/serve-process.ts";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
@@ -145,8 +147,8 @@ describe("gatewright status", () => {
     // The server takes the selector back, with the exclusion, and then pauses for 10 s.
     await waitUntil(() => running?.replicas[0]?.getLog().includes("reverted another client's"), { what: "the server" });
     const { code, err, rows } = await compare("        exceptions:", "        config: { runAsUser: 4711 }\n$&");
-    expect([code, err]).to.deep.equal([0, ""]);
-    expect(rows).to.match(/^file: ok: the registered plugins, rules and selectors match \S+$/);
+    expect([code, err]).to.deep.equal([0, "note: the plugins' options and code weren't compared\n"]);
+    expect(rows).to.match(/^file: ok: the registered plugins, rules and selectors match \S+; .* weren't compared$/);
   });
 
   it("only warns, like register, about a different timeout", async () => {
@@ -246,6 +248,113 @@ describe("gatewright status", () => {
     expect(text).to.match(/^certificate of gatewright-0: unknown: port \d+ of the Pod refused/m);
     expect(text).to.match(/^registration: error: .* in the meantime, run gatewright unregister$/m);
     expect(text).to.match(/^certificates: ok: /m);
+  });
+
+  describe("with a configuration module", () => {
+    const createFolder = useConfigFolders();
+    const NAME = "coded";
+    const DEPLOYMENTS = `/apis/apps/v1/namespaces/${NAME}/deployments`;
+    const CONFIG = "gatewright.config.ts";
+    let image: Record<typeof CONFIG | "plugin.ts", string>;
+    let server: GatewrightProcess | undefined;
+    let proxy: Awaited<ReturnType<typeof startTcpProxy>> | undefined;
+    const setReplicas = (replicas: number) => {
+      // No controller observes the generations that the commands cause.
+      const body = {
+        status: { observedGeneration: 100, replicas, updatedReplicas: 1, readyReplicas: 1, availableReplicas: 1 },
+      };
+      return plane.request(`${DEPLOYMENTS}/${NAME}/status`, { method: "PATCH", body });
+    };
+
+    before(async () => {
+      const labels = { app: NAME };
+      const template = { metadata: { labels }, spec: { containers: [{ name: "a", image: "a" }] } };
+      const metadata = { name: NAME };
+      // The label keeps the broken plugin from blocking this server's Secret.
+      await plane.request("/api/v1/namespaces", { body: { metadata: { ...metadata, labels: { stage: "test" } } } });
+      await plane.request(DEPLOYMENTS, { body: { metadata, spec: { selector: { matchLabels: labels }, template } } });
+      await setReplicas(1);
+      proxy = await startTcpProxy();
+      image = {
+        [CONFIG]: `import { defineConfig } from ${JSON.stringify(import.meta.resolve("@gatewright/server"))};
+import plugin from "./plugin.ts";
+export default defineConfig({
+  host: "127.0.0.1",
+  port: 0,
+  registration: { url: "https://127.0.0.1:${proxy.port}", settleSeconds: 0 },
+  webhooks: { "limits.example.com": { plugins: [plugin({ max: 5 })] } },
+  deployment: { name: "${NAME}", namespace: "${NAME}" },
+});
+`,
+        "plugin.ts": BROKEN.replace("secrets", "limitranges").replace(
+          "validate",
+          'config: { type: "object", additionalProperties: false, properties: { max: { type: "integer" } } }, $&',
+        ),
+      };
+      server = startGatewright(["serve", "--kubeconfig", plane.kubeconfig], await createFolder(image));
+      proxy.target = { host: "127.0.0.1", port: Number(new URL(await server.url()).port) };
+      const { code, err } = await runIn({}, "register");
+      expect(code, err).to.equal(0);
+    });
+    after(async () => {
+      server?.child.kill("SIGKILL");
+      await server?.ended;
+      await proxy?.close();
+    });
+
+    /** Runs a command in another copy of the project, with some files replaced. */
+    async function runIn(changes: Record<string, string>, ...args: string[]) {
+      const terminal = createTestTerminal({ cwd: await createFolder({ ...image, ...changes }) });
+      const code = await runGatewright([...args, "--kubeconfig", plane.kubeconfig], terminal);
+      return { code, out: terminal.out(), err: terminal.err() };
+    }
+
+    for (const [name, from, to] of [
+      [CONFIG, "max: 5", "max: 6"],
+      ["plugin.ts", '"no"', '"never"'],
+    ] as const) {
+      it(`exits with 1, like register, if the image has an older ${name}`, async () => {
+        const changes = { [name]: image[name].replace(from, to) };
+        const [register, { code, out }] = [
+          await runIn(changes, "register", "--timeout", "0"),
+          await runIn(changes, "status"),
+        ];
+        expect([register.code, code]).to.deep.equal([1, 1]);
+        for (const text of [register.err, out]) {
+          expect(text.match(/(?<=the Pods run another version of )[^:]+/g)).to.deep.equal([name]);
+        }
+      });
+    }
+
+    it("accepts, like register, the image's digest, comments and CRLF, and says what it hasn't compared", async () => {
+      const changes = {
+        [CONFIG]: image[CONFIG].replace("deployment: {", `$& image: "example.com/a@sha256:${"0".repeat(64)}",`),
+        "plugin.ts": `// Why.\n${image["plugin.ts"]}`.replaceAll("\n", "\r\n"),
+      };
+      const scope = "compared 2 source files with the image, but not dependencies";
+      expect(await runIn(changes, "register")).to.include({ code: 0, err: `note: ${scope}\n` });
+      const { code, out } = await runIn(changes, "status");
+      expect(code, out).to.equal(0);
+      expect(out).to.include(scope);
+    });
+
+    it("accepts, like register --no-wait, older code during a rollout", async () => {
+      const changes = { [CONFIG]: image[CONFIG].replace("max: 5", "max: 6") };
+      await setReplicas(2);
+      const [register, { out }] = [await runIn(changes, "register", "--no-wait"), await runIn(changes, "status")];
+      await setReplicas(1);
+      expect(register).to.include({ code: 0, err: "note: the plugins' options and code weren't compared\n" });
+      expect(out).to.match(/^file +warning +the Pods run another version/m);
+    });
+
+    it("lets register undo unregister, although the image is stale", async () => {
+      expect((await runIn({}, "unregister")).code).to.equal(0);
+      const changes = { [CONFIG]: image[CONFIG].replace("max: 5", "max: 6") };
+      expect((await runIn(changes, "register", "--timeout", "0")).code).to.equal(1);
+      const isRegistered = async () =>
+        (await plane.request(CONFIGURATION.replace(/gatewright$/, NAME))).text.includes("limits.example.com");
+      await waitUntil(isRegistered, { what: "the webhooks" });
+    });
   });
 
   it("exits with 1 if the Deployment does not exist", async () => {
