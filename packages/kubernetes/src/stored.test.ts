@@ -4,6 +4,7 @@ import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { mock } from "node:test";
 import { connect } from "node:tls";
+import { gunzipSync } from "node:zlib";
 import {
   type ClusterConnection,
   createServer,
@@ -66,6 +67,18 @@ function startServer(cluster: ClusterConnection, options: Partial<ServerOptions>
   });
 }
 
+/** Returns what a server with these webhooks would register. */
+async function describeWebhooks(current: ServerOptions["webhooks"]) {
+  const context = Promise.withResolvers<RegistrationContext>();
+  const server = await startServer(createFakeCluster(), {
+    webhooks: current,
+    registration: async (given) => (context.resolve(given), createRegistration()),
+  });
+  await server.close();
+  const { endpoints, getRecord } = await context.promise;
+  return { endpoints, getRecord, url: "https://127.0.0.1:18443", deployment: { name: "gatewright", namespace } };
+}
+
 describe("a certificate's Secret in format 1", () => {
   const openCluster = useStoredCluster();
   const readSecret = async (cluster: ClusterConnection) =>
@@ -106,20 +119,12 @@ describe("a registration in format 1", () => {
   const openCluster = useStoredCluster();
   const installation = readStoredObjects("format-1/installation.json");
   const configurations = readStoredObjects("format-1/webhook-configurations.json");
-  const deployment = { name: "gatewright", namespace };
 
   let running: TestRegistration | undefined;
   afterEach(() => running?.registration.close());
 
   async function start(connection: ClusterConnection): Promise<TestRegistration> {
-    const context = Promise.withResolvers<RegistrationContext>();
-    const server = await startServer(createFakeCluster(), {
-      registration: async (given) => (context.resolve(given), createRegistration()),
-    });
-    await server.close();
-    const { endpoints, getRecord } = await context.promise;
-    const url = "https://127.0.0.1:18443";
-    return (running = await startTestRegistration({ connection, certificate, endpoints, getRecord, deployment, url }));
+    return (running = await startTestRegistration({ connection, certificate, ...(await describeWebhooks(webhooks)) }));
   }
 
   it("gets a record, and keeps its webhooks, its owners and its field manager", async () => {
@@ -223,6 +228,30 @@ describe("the record of a registration in format 1", () => {
 
   it("leads a call to a plugin that has moved", async () => {
     expect(await send(checksPath, { "moved.example.com": { plugins: [deny()] } })).to.match(/^200 .*"allowed":false/);
+  });
+
+  it("is written with the same fields and ID today, so that replicas of both versions open each other's", async () => {
+    const [stored] = readStoredObjects("format-1/webhook-configurations-selectors.json") as [KubernetesObject];
+    const connection = openCluster([...readStoredObjects("format-1/installation.json"), stored]);
+    const current = await describeWebhooks({
+      "selectors.example.com": {
+        matchPolicy: "Exact",
+        disableDefaultExclusions: ["kube-system"],
+        namespaceSelector: { matchExpressions: [{ key: "stage", operator: "NotIn", values: ["test"] }] },
+        objectSelector: { matchLabels: { app: "web" } },
+        matchConditions: [{ name: "named", expression: "request.name != ''" }],
+        plugins: [deny()],
+      },
+    });
+    const sources = new Map([["gatewright.config.ts", ["a", "b"]]]);
+    const running = await startTestRegistration({ connection, certificate, sources, ...current });
+    await untilCurrent(running).finally(() => running.registration.close());
+    // Decode both as the old version does. The two hashes depend on the certificate's key.
+    const [before, after] = [stored, (await readRegistered(connection)).validate].map((configuration) => {
+      const bytes = Buffer.from(configuration?.metadata?.annotations?.["gatewright.dev/record"] ?? "", "base64");
+      return JSON.parse(gunzipSync(bytes).toString(), (key, value) => (/^(?:keyId|options)$/.test(key) ? "" : value));
+    });
+    expect(after).to.containSubset(before).and.have.property("sources");
   });
 
   for (const [value, expected] of Object.entries({ stored: /^200 .*"patch"/, changed: /^500 .*GW_VERSION_MISMATCH/ })) {

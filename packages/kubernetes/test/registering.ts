@@ -60,6 +60,7 @@ export interface TestRegistrationOptions extends RegisterWebhooksOptions {
   endpoints?: readonly WebhookEndpoint[];
   /** @default an empty record, so that the paths stay plain */
   getRecord?: RegistrationContext["getRecord"];
+  sources?: RegistrationContext["sources"];
   conversions?: readonly ConversionEndpoint[];
   unready?: string[];
   roleNamespaces?: string[];
@@ -101,6 +102,7 @@ export async function startTestRegistration(options: TestRegistrationOptions): P
         isReachable === "ask the API server" ? connection : withReachability(connection, isReachable),
       endpoints,
       getRecord,
+      sources: options.sources,
       conversions,
       port: 8443,
       certificate: source,
