@@ -1,6 +1,6 @@
 import { parseEvents, YAMLException } from "js-yaml";
 import { ManifestError, type Place, TEMPLATE_HINT } from "./manifest-error.ts";
-import { BAD_INDENTATION, DEEP_INDENT, repairDocument } from "./repair-document.ts";
+import { BAD_INDENTATION, DEEP_INDENT, maskDocument, repairDocument } from "./repair-document.ts";
 import type { DocumentText } from "./split-documents.ts";
 import { type Node, type Position, toSyntaxTree } from "./syntax-tree.ts";
 
@@ -32,7 +32,7 @@ export function parseDocument(source: DocumentText, repairs = 0): ParsedDocument
     return { file, line: firstLine + line, column: column - addedColumns + 1 };
   };
   try {
-    return { root: toSyntaxTree(text, parseEvents(text, { maxDepth: MAX_DEPTH })), toPlace };
+    return { root: toSyntaxTree(text, parseEvents(maskDocument(text), { maxDepth: MAX_DEPTH })), toPlace };
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;
     const repaired = repairs < MAX_REPAIRS ? repairDocument(text, error) : text;
