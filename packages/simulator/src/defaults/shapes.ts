@@ -13,6 +13,10 @@ export interface Shape {
   readonly isRequired: boolean;
   /** The value that webhooks get if the field is not set and has no default. Undefined if they get no such field. */
   readonly empty: unknown;
+  /** How a strategic merge patch changes the field: `merge`, `retainKeys` or `replace`. */
+  readonly patchStrategies?: readonly string[] | undefined;
+  /** The field that identifies the items of a merged list, such as `name`. */
+  readonly mergeKey?: string | undefined;
 }
 
 const FORMS: Readonly<Record<string, Shape["form"]>> = { "*": "pointer", "[]": "list", "{}": "map" };
@@ -60,7 +64,14 @@ function parseShape(text: string): Shape {
   const [, prefix = "", type = "", tags = ""] = /^(\W*)([^,]+)(.*)/.exec(text) ?? [];
   const form = FORMS[prefix] ?? "value";
   const zero = form === "value" ? getZeroValue(type) : null;
-  return { type, form, isRequired: tags.includes("required"), empty: tags.includes("always") ? zero : undefined };
+  return {
+    type,
+    form,
+    isRequired: tags.includes("required"),
+    empty: tags.includes("always") ? zero : undefined,
+    patchStrategies: /patch=([\w|]+)/.exec(tags)?.[1]?.split("|"),
+    mergeKey: /key=(\w+)/.exec(tags)?.[1],
+  };
 }
 
 /**

@@ -58,6 +58,9 @@ export function generateShapesFile({ gitVersion, schemas }: ServedApi): string {
       const tags = [getPrefix(schema, goField) + resolveType(schema.items ?? mapValues ?? schema)];
       if (required.includes(field)) tags.push("required");
       if (isAlwaysWritten(schema, goField)) tags.push("always");
+      const { "x-kubernetes-patch-strategy": strategies, "x-kubernetes-patch-merge-key": mergeKey } = schema;
+      if (strategies !== undefined) tags.push(`patch=${strategies.replaceAll(",", "|")}`);
+      if (mergeKey !== undefined) tags.push(`key=${mergeKey}`);
       const key = /^\w+$/.test(field) ? field : JSON.stringify(field);
       return `${key}: "${tags.join(",")}"`;
     });
@@ -91,7 +94,7 @@ function formatShapes(gitVersion: string, fieldsByType: ReadonlyMap<string, stri
 
 /**
  * The fields of each type. \`[]\` is a list, \`{}\` a map, and \`*\` a pointer. Go writes a field with \`always\` even if it is
- * empty.
+ * empty. \`patch\` and \`key\` are its strategies and its merge key in a strategic merge patch.
  */
 export const SHAPES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 ${types.toSorted().join("")}};

@@ -10,6 +10,7 @@ import { expect } from "chai";
 import jsonPatch from "fast-json-patch";
 import { after, before, describe, it } from "mocha";
 import { readServedApi, type Schema } from "../../scripts/kubernetes-types/openapi.ts";
+import { appliedObjects } from "../../test/review/applied-objects.ts";
 import { type RequestRecorder, recordRequests } from "../../test/review/record-requests.ts";
 import { definition, rewrittenObjects } from "../../test/review/rewritten-objects.ts";
 import { statusSamples } from "../../test/review/status-samples.ts";
@@ -100,6 +101,25 @@ describe("the objects that webhooks get from the simulator, compared with a real
         expect(listDifferences(await simulate(changed, [stored]), real)).to.equal("");
       }
     });
+  });
+
+  describe("an update of an object that another client has changed", () => {
+    for (const [title, { created, patch, applied, command = "apply" }] of Object.entries(appliedObjects)) {
+      it(`is the same as with kubectl apply for ${title}`, async () => {
+        const kubectl = async (input: object, ...args: string[]) => {
+          const { exitCode, stdout, stderr } = await plane.kubectl([...args, "-f", "-", "-o", "json"], { input });
+          expect(exitCode, stderr).to.equal(0);
+          return JSON.parse(stdout);
+        };
+        await kubectl(created, command);
+        const stored = await kubectl(created, "patch", "--type=json", "-p", JSON.stringify(patch));
+        const real = await kubectl(applied, "apply", "--dry-run=server");
+        const options = { objects: [{ object: applied }], given: [{ object: stored }], namespace: "default" };
+        const [subject] = createSubjects(options, createGivenCluster("gatewright", "default"), configurations);
+        const { spec, metadata } = (subject as Subject).request.object as typeof real;
+        expect([spec, metadata.finalizers]).to.deep.equal([real.spec, real.metadata.finalizers]);
+      });
+    }
   });
 
   describe("an update of a subresource", () => {

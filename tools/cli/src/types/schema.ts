@@ -17,6 +17,8 @@ export interface Schema {
   "x-kubernetes-embedded-resource"?: boolean;
   "x-kubernetes-group-version-kind"?: readonly GroupVersionKind[];
   "x-kubernetes-int-or-string"?: boolean;
+  "x-kubernetes-patch-merge-key"?: string;
+  "x-kubernetes-patch-strategy"?: string;
   "x-kubernetes-preserve-unknown-fields"?: boolean;
 }
 
