@@ -4,6 +4,7 @@
  *
  * @param maxDistance - number of allowed edits: insertions, deletions, replacements, and swaps of neighbours. By
  *   default, one for each three letters of `word`, and at least one
+ * @internal
  */
 export function findClosestMatch(
   word: string,

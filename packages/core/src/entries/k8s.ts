@@ -33,3 +33,4 @@ export {
   type RequestAttributes,
 } from "../k8s/rule.ts";
 export { findWorkload, type Workload } from "../k8s/workload.ts";
+export { findClosestMatch } from "../suggest.ts";

@@ -5,15 +5,20 @@ import { getTemplatePath } from "../defaults/defaults.ts";
 import { OBJECTS } from "../defaults/defaults-table.ts";
 import { asArray, getPath } from "../objects/unstructured.ts";
 import { checkFields, type FieldIssue } from "./check-fields.ts";
+import { findMisspelling } from "./find-misspelling.ts";
 
 /** Matches what can be a kind or an `apiVersion`, or has a variable. */
 const TYPE_NAME = /^[\w./-]+$|\$/;
 
-const BUILTIN_TYPES = new Map(Object.keys(OBJECTS).map((type) => [type.toLowerCase(), type]));
-
 export interface ManifestIssue {
   readonly field: string;
   readonly message: string;
+}
+
+interface ManifestContext {
+  readonly isKustomized?: boolean | undefined;
+  /** Whether a CustomResourceDefinition defines the object's kind. */
+  readonly hasCrd?: boolean;
 }
 
 /** SOPS can replace any value by a string, and the object is decrypted before it's applied. */
@@ -22,7 +27,7 @@ const isEncrypted = (object: AdmissionObject): boolean => "sops" in object;
 /** Returns the first reason why the API server rejects an object, and its first variable, such as `${TAG}`. */
 export function checkManifest(
   object: AdmissionObject,
-  isKustomized = false,
+  { isKustomized = false, hasCrd = false }: ManifestContext = {},
 ): Record<"error" | "variable", ManifestIssue | undefined> {
   // Unlike kubectl, kustomize reads `yes` and `off` as strings.
   const mayBeText = ({ typeError }: FieldIssue) => isKustomized && typeError?.endsWith("a string, not a boolean");
@@ -30,29 +35,26 @@ export function checkManifest(
   const field = issues.find(({ isVariable }) => isVariable)?.field;
   const remedy = "substitute it first, as in envsubst < FILE | gatewright review -, or with flux envsubst";
   const variable = field === undefined ? undefined : { field, message: `${field} has a variable: ${remedy}` };
-  return { error: findError(object, issues), variable };
+  return { error: findError(object, issues, hasCrd), variable };
 }
 
-function findError(object: AdmissionObject, issues: readonly FieldIssue[]): ManifestIssue | undefined {
+function findError(object: AdmissionObject, issues: readonly FieldIssue[], hasCrd: boolean): ManifestIssue | undefined {
   const { apiVersion = "", kind = "" } = object;
   for (const [field, value] of Object.entries({ apiVersion, kind })) {
     if (!TYPE_NAME.test(value) && !isEncrypted(object))
       return { field, message: `${JSON.stringify(value)} is not a valid ${field}` };
   }
+  const misspelling = hasCrd ? undefined : findMisspelling(apiVersion, kind);
+  if (misspelling !== undefined) return misspelling;
   const removal = describeRemovedVersion(apiVersion, kind);
   if (removal !== undefined) return { field: "apiVersion", message: removal };
-  const type = `${apiVersion} ${kind}`;
-  const builtinType = BUILTIN_TYPES.get(type.toLowerCase());
-  // The kind differs from a built-in one only in case, as in `kind: deployment`.
-  if (builtinType !== undefined && builtinType !== type) {
-    return { field: "kind", message: `${apiVersion} has no kind ${kind}: use ${builtinType.split(" ")[1]}` };
-  }
   for (const { field, typeError, isVariable } of issues) {
     // kustomize, and so Flux, turns the values of an object's own annotations into strings.
     const isConverted = /^metadata\.annotations[.[]/.test(field);
     if (typeError !== undefined && !isVariable && !isConverted) return { field, message: typeError };
   }
-  return builtinType === undefined ? undefined : findMissingContainers(object, [...getTemplatePath(type), "spec"]);
+  const type = `${apiVersion} ${kind}`;
+  return Object.hasOwn(OBJECTS, type) ? findMissingContainers(object, [...getTemplatePath(type), "spec"]) : undefined;
 }
 
 function findMissingContainers(object: AdmissionObject, path: readonly string[]): ManifestIssue | undefined {
