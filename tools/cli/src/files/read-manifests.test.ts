@@ -60,13 +60,25 @@ describe("readManifests(terminal, paths, options)", () => {
   });
 
   it("skips a file that is named like an assertion only among tests", async () => {
-    const manifests = ["k8s/20-error-pages.yaml", "k8s/kuttl-test.yaml", "k8s/test/20-error-pages.yaml"];
+    const manifests = [
+      "k8s/10-assert-proxy.yaml",
+      "k8s/20-error-pages.yaml",
+      "k8s/assert-service.yaml",
+      "k8s/kuttl-test.yaml",
+      "k8s/saml-assert-proxy.yaml",
+      "k8s/saml-assert.yaml",
+      "k8s/test/20-error-pages.yaml",
+      "k8s/test/saml-assert-proxy.yaml",
+    ];
     const assertions = [
       "a/00-assert.yaml",
       "a/01-errors-pod.yaml",
       "b/00-errors.yaml",
       "c/01-error-pod.yaml",
+      "c/step-01-assert-pod.yaml",
       "e2e/d/00-errors-pod.yaml",
+      "e2e/e/pod-assert.yaml",
+      "test/f/01-assert-pod.yaml",
     ];
     const all = [...manifests, ...[...assertions, "c/chainsaw-test.yaml"].map((file) => `k8s/${file}`)];
     await write(Object.fromEntries(all.map((file) => [file, "kind: A"])));
