@@ -45,3 +45,7 @@ denied:
       metadata: { name: image-on-the-node }
       spec: { containers: [{ name: web, image: "sha256:4bc60a1e" }] }
     message: "spec.containers[0].image: sha256:4bc60a1e is not allowed: use an image from registry.example.com, docker.io/library"
+note: |
+  **CRI-O can pull a short name such as `nginx` from another registry than `docker.io`**, depending on the aliases and
+  `unqualified-search-registries` in the node's `registries.conf`. To prevent that, let
+  [registry-mirror](registry-mirror.md) rewrite the images of `docker.io`.

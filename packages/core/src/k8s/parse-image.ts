@@ -22,6 +22,9 @@ const DOCKER_HUB_ALIAS = /^((index|registry-1|registry)\.docker\.io|registry\.hu
  * Splits an image reference as a container runtime does, and resolves Docker Hub's short names and aliases. It doesn't
  * check the characters of each part, so that a template's placeholder parses. No kubelet starts an invalid image.
  *
+ * A name without a registry is in `docker.io`, as for containerd. CRI-O can pull it from another registry, depending on
+ * the node's `registries.conf`.
+ *
  * @returns undefined if the reference is empty, or could be an image ID such as `sha256:4bc6…` or `4bc6`. An ID
  * selects an image that is already on the node, from any registry
  * @example
