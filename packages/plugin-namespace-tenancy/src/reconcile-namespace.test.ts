@@ -175,18 +175,6 @@ describe("the reconciler of namespace-tenancy with lagging watches", () => {
       ]));
   }
 
-  it("doesn't mistake a cached Namespace from before an addition for a removal", () =>
-    expectLastApproved([
-      ...ownedByAlice,
-      change("alice", "bob"),
-      ...deliver(ROLES),
-      ...deliver(NAMESPACES),
-      ...deliver(ROLES, 2),
-      { type: "failover" },
-      ...deliver(ROLES, 5),
-      ...deliver(NAMESPACES),
-    ]));
-
   it("keeps all owners removed if the cache doesn't show the earlier approval as stored", () =>
     expectLastApproved([change("alice"), change(), ...deliver(ROLES, 2), ...deliver(NAMESPACES, 2)]));
 

@@ -217,6 +217,19 @@ describe("namespace-tenancy: RoleBindings and approvals", () => {
     });
   }
 
+  it("doesn't mistake a cached Namespace from before an addition for a removal", async () => {
+    await createOwned("team-a", ["alice"]);
+    const stale = await cluster.list(NAMESPACES);
+    await change(belongsTo(["alice"], ["bob"]));
+    await reconcile();
+    const { list, watch } = cluster;
+    const { resourceVersion } = await list(NAMESPACES);
+    cluster.list = async (resource, options) => (resource === NAMESPACES ? stale : list(resource, options));
+    cluster.watch = (resource, options) =>
+      watch(resource, resource === NAMESPACES ? { ...options, resourceVersion } : options);
+    expect((await send(creates(configMap("team-a"), { user: "bob" }))).allowed).to.equal(true);
+  });
+
   it("logs an unreviewed removal once, and leaves its annotations as they were written", async () => {
     await createOwned("team-a", ["alice", "bob", "carol"]);
     await reconcile();
