@@ -1,4 +1,5 @@
 import type { Logger, ReviewContext } from "@gatewright/core";
+import { isError, mapErrors } from "@gatewright/core/diagnostics";
 import { wrapReads } from "@gatewright/core/review";
 import type { RecordedLine } from "./recorded-review.ts";
 import type { PluginCall } from "./to-recorded-review.ts";
@@ -46,7 +47,7 @@ function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: obj
     (level: RecordedLine["level"]): Logger["info"] =>
     (first: object | string, message?: string) => {
       const fields =
-        typeof first === "string" ? bindings : { ...bindings, ...(first instanceof Error ? { err: first } : first) };
+        typeof first === "string" ? bindings : { ...bindings, ...(isError(first) ? { err: first } : first) };
       const text = typeof first === "string" ? first : `${message}`;
       lines.push({ level, message: text, fields: copyFields(fields) });
       (log[level] as (...line: unknown[]) => void)(...(message === undefined ? [first] : [first, message]));
@@ -63,17 +64,14 @@ function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: obj
 
 /**
  * Copies the fields of a log line, because a mutator's object can't be read after its handler returns. Fields that
- * can't be serialized, such as circular ones, are returned as they are.
+ * can't be serialized, such as circular ones, only have their errors replaced.
  */
 function copyFields(fields: object): object {
-  // Look at the original, because `value` is the result of `toJSON`, where axios includes the whole request.
-  function toText(this: Record<string, unknown>, key: string, value: unknown): unknown {
-    const original = this[key];
-    return original instanceof Error ? String(original) : value;
-  }
+  // Keep only the text of errors, because axios attaches the whole request.
+  const reduced = mapErrors(fields, String) as object;
   try {
-    return JSON.parse(JSON.stringify(fields, toText)) as object;
+    return JSON.parse(JSON.stringify(reduced)) as object;
   } catch {
-    return fields;
+    return reduced;
   }
 }

@@ -1,4 +1,4 @@
-import { ClusterError, GatewrightError } from "./errors.ts";
+import { ClusterError, GatewrightError, isError } from "./errors.ts";
 
 const HIDDEN = "the message is hidden, because it could quote a Secret";
 
@@ -31,7 +31,7 @@ export function withSafeMessage<E extends Error>(error: E, message = error.messa
  */
 export function redactError(error: unknown, depth = 0): Error {
   try {
-    if (error instanceof Error) return copyError(error, depth);
+    if (isError(error)) return copyError(error, depth);
   } catch {
     // A getter has thrown, or a field has an unexpected type.
   }
@@ -53,7 +53,7 @@ function copyError(error: Error, depth: number): Error {
   if (hasCode) Object.assign(copy, { code });
   if (status !== undefined) Object.assign(copy, { status });
   if (depth === MAX_DEPTH) return copy;
-  if (cause instanceof Error) copy.cause = redactError(cause, depth + 1);
+  if (isError(cause)) copy.cause = redactError(cause, depth + 1);
   if (!Array.isArray(errors)) return copy;
   const innerErrors = errors.slice(0, MAX_AGGREGATED_ERRORS).map((inner) => redactError(inner, depth + 1));
   return Object.assign(copy, { errors: innerErrors });
@@ -62,7 +62,7 @@ function copyError(error: Error, depth: number): Error {
 function isOwnMessage(error: Error): boolean {
   if (error instanceof ClusterError) {
     // A response, which is the cause, can quote the object that a plugin has written. So can our own validation.
-    const hasResponse = error.cause !== undefined && !(error.cause instanceof Error);
+    const hasResponse = error.cause !== undefined && !isError(error.cause);
     return !hasResponse && error.status !== 400 && error.status !== 422;
   }
   if (!(error instanceof GatewrightError)) return false;

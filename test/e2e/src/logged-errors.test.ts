@@ -15,6 +15,7 @@ const FAILURES = {
   clientNode: "kubeConfig.makeApiClient(CoreV1Api).createNamespace({ body })",
   wrapped: 'axios.get(url, { headers, proxy: false }).catch((cause) => { throw new Error("no scan", { cause }); })',
   aggregate: "Promise.any([axios.get(url, { headers, proxy: false })])",
+  otherRealm: 'Promise.reject(Object.assign(runInNewContext("new Error()"), { headers }))',
   requestAsCause: 'Promise.reject(new Error("no scan", { cause: { headers } }))',
 };
 
@@ -25,6 +26,12 @@ const CALLS = {
   array: 'log.error({ errors: [error] }, "failed")',
   child: 'log.child({ plugin: "a" }).child({ uid: "b" }).error({ reason: error }, "failed")',
   binding: 'log.child({ plugin: "a" }).child({ error }).error("failed")',
+  settled: 'log.warn({ results: await Promise.allSettled([1, Promise.reject(error)]) }, "failed")',
+  instance: 'log.warn({ scan: new (class { last = { error } })() }, "failed")',
+  toJSON: 'log.warn({ scan: new (class { #error = error; toJSON() { return [this.#error] } })() }, "failed")',
+  cycle: '{ const scan = { errors: [[error]] }; scan.self = scan; log.warn({ scan }, "failed") }',
+  nestedBinding: 'log.child({ scan: { error } }).error("failed")',
+  nestedFormatted: 'log.error("failed: %j", { errors: [error] })',
   bare: "log.error(error)",
   asMessage: "log.error({}, error)",
   formatted: 'log.error("failed: %o", error)',
@@ -37,6 +44,7 @@ describe("the errors of HTTP clients in the server's log", () => {
     await using backend = createServer((_request, response) => response.writeHead(403).end());
     await once(backend.listen(0, "127.0.0.1"), "listening");
     const script = `
+      import { runInNewContext } from "node:vm";
       import { createLogger } from "@gatewright/core/diagnostics";
       import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
       import axios from "axios";

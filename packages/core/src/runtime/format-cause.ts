@@ -1,6 +1,7 @@
 import { relative } from "node:path";
 import { unescape } from "node:querystring";
 import { inspect } from "node:util";
+import { isError } from "../errors.ts";
 
 const MAX_LENGTH = 16_384;
 
@@ -21,7 +22,7 @@ export function formatCause(cause: unknown): string {
 
 function toText(cause: unknown): string {
   try {
-    if (cause instanceof Error) {
+    if (isError(cause)) {
       const { stack = String(cause), cause: innerCause } = cause;
       return innerCause === undefined ? stack : `${stack}\ncaused by ${toText(innerCause)}`;
     }
@@ -39,7 +40,7 @@ function toText(cause: unknown): string {
  * @internal
  */
 export function describeError(error: unknown): string {
-  if (!(error instanceof Error)) return inspect(error);
+  if (!isError(error)) return inspect(error);
   const message = getMessageWithCause(error);
   const location = findPluginFrame(String(error.stack));
   if (location === undefined) return message;
@@ -49,7 +50,7 @@ export function describeError(error: unknown): string {
 
 /** Appends the cause's message, because errors such as "fetch failed" say nothing by themselves. */
 function getMessageWithCause({ message, cause }: Error): string {
-  if (!(cause instanceof Error)) return message;
+  if (!isError(cause)) return message;
   // Fall back to the code for the AggregateError of a host with several addresses, whose message is empty.
   const reason = cause.message || ((cause as NodeJS.ErrnoException).code ?? "");
   return message.includes(reason) ? message : `${message}: ${reason}`;

@@ -80,6 +80,39 @@ describe("createLogger(level): Logger", () => {
       .that.matches(/^Error: broken\n {4}at /);
   });
 
+  it("logs other values in the same way with and without an error beside them", async () => {
+    const [without, beside] = await captureLog(
+      "info",
+      `class Login { token = "hidden"; constructor(error) { this.error = error; } toJSON() { return "a login"; } }
+       const values = (error) => ({
+         ...JSON.parse('{ "__proto__": 1 }'),
+         error,
+         login: new Login(error),
+         map: new Map([[1, error]]),
+         others: [new Date(0), Buffer.from("a"), new URL("https://example.com"), new Number(1), undefined],
+       });
+       for (const error of [undefined, new Error()]) {
+         log.info({ values: values(error), unreadable: { get a() { throw new Error(); } } }, "");
+       }`,
+    );
+    expect(beside).to.have.nested.property("values.error.type", "Error");
+    Reflect.deleteProperty(beside?.["values"] as object, "error");
+    expect({ ...beside, time: "" }).to.deep.equal({ ...without, time: "" });
+  });
+
+  it("reduces an error below 1,000 levels, and survives a value without an end", async () => {
+    const lines = await captureLog(
+      "info",
+      `let deep = Object.assign(new Error("found"), { token: "hidden" });
+       for (let i = 0; i < 1_000; i++) deep = { deep };
+       log.info({ deep }, "");
+       const createEndless = () => ({ toJSON: () => [createEndless(), createEndless()] });
+       log.info({ endless: createEndless() }, "survived");`,
+    );
+    expect(JSON.stringify(lines[0])).to.include("found").and.not.include("hidden");
+    expect(lines[1]).to.include({ msg: "survived" });
+  });
+
   it("logs an error that is its own cause", async () => {
     const code =
       'const err = new AggregateError([], "loop"); err.errors.push(err.cause = err); log.error({ err }, "");';

@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { runInNewContext } from "node:vm";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -59,6 +60,22 @@ describe("errors that could quote a Secret", () => {
     const server = await start([createValidator(handle)]);
     await server.review(PATH, SECRET_REVIEW);
     expectRedacted(server);
+  });
+
+  it("hides the message of a logged error at any depth, and of one from another realm", async () => {
+    const handle: Handler = async ({ object }, { log }) => {
+      const [result] = await Promise.allSettled([Promise.try(parse, object)]);
+      const { reason } = result as PromiseRejectedResult;
+      const attempt = new (class {
+        errors = new Map([["a", new Set([reason])]]);
+      })();
+      const foreign = runInNewContext("new RangeError(text)", { text: VALUE });
+      log.child({ result }).warn({ attempt, foreign }, "cannot parse");
+    };
+    const server = await start([createValidator(handle)]);
+    await server.review(PATH, SECRET_REVIEW);
+    expectRedacted(server);
+    expect(printLog(server)).to.include("RangeError");
   });
 
   it("hides the message of an error that goes to the logger from setup, but not the plugin's own text", async () => {

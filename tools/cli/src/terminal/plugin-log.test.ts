@@ -1,3 +1,4 @@
+import { runInNewContext } from "node:vm";
 import { definePlugin } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
 import { admit, creates } from "@gatewright/testing";
@@ -38,6 +39,10 @@ describe("createPluginLogger(terminal): Logger", () => {
   const calls = {
     "a field": [{ error }, "failed"],
     "an array": [{ errors: [error] }, "failed"],
+    "a settled promise": [{ results: [{ status: "rejected", reason: error }] }, "failed"],
+    "a Map": [{ errors: new Map([["a", error]]) }, "failed"],
+    "a Set after the message": ["failed:", new Set([error])],
+    "another realm": [runInNewContext('Object.assign(new Error("status code 403"), { data: "SECRET" })')],
     "the first argument": [error],
     "the message": [{}, error],
     "an argument after the message": ["failed:", error],

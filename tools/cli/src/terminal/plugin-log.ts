@@ -1,6 +1,6 @@
 import { format, inspect } from "node:util";
 import type { Logger } from "@gatewright/core";
-import { describeError } from "@gatewright/core/diagnostics";
+import { describeError, isError, mapErrors } from "@gatewright/core/diagnostics";
 import { oneLine } from "./escape.ts";
 import { CLEAR_LINE } from "./progress.ts";
 import type { Terminal } from "./terminal.ts";
@@ -75,16 +75,15 @@ function parseArguments(args: readonly unknown[]): { fields: object; message: st
   const [first, ...rest] = args;
   const messageArgs = rest.map(describeErrors);
   if (typeof first === "string") return { fields: {}, message: format(first, ...messageArgs) };
-  return { fields: first instanceof Error ? { err: first } : (first as object), message: format(...messageArgs) };
+  return { fields: isError(first) ? { err: first } : (first as object), message: format(...messageArgs) };
 }
 
 function formatField([key, value]: [string, unknown]): string {
-  if (value instanceof Error) return describeError(value);
+  if (isError(value)) return describeError(value);
   return `${key}=${typeof value === "string" ? value : inspect(describeErrors(value), { breakLength: Infinity })}`;
 }
 
-/** Replaces an error, or those in an array, by text. Their other properties can hold a request with its credentials. */
+/** Replaces each error by text, because its other properties can hold a request with its credentials. */
 function describeErrors(value: unknown): unknown {
-  const toText = (item: unknown) => (item instanceof Error ? describeError(item) : item);
-  return Array.isArray(value) ? value.map(toText) : toText(value);
+  return mapErrors(value, describeError);
 }
