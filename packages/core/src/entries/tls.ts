@@ -34,4 +34,5 @@ export {
   readTrustedCertificate,
   renewCertificate,
 } from "../tls/renew-certificate.ts";
+export { ensureSecretFolder } from "../tls/secret-folder.ts";
 export { type Caller, canIssue, findTrustError, type TrustError } from "../tls/verify-chain.ts";

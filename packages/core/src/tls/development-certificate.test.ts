@@ -90,6 +90,28 @@ describe("ensureDevelopmentCertificate(options)", () => {
     expect(await readdir(folder)).not.to.include(".gitignore");
   });
 
+  for (const own of [undefined, "token", "*\n!README.md\n"]) {
+    it(`makes git ignore the keys in an existing .gatewright whose .gitignore is ${JSON.stringify(own)}`, async () => {
+      const cwd = await temporaryFolder();
+      const folder = join(cwd, ".gatewright");
+      const gitignore = join(folder, ".gitignore");
+      const git = (...args: string[]) => spawnSync("git", args, { cwd, encoding: "utf8" }).stdout;
+      git("init");
+      await mkdir(folder);
+      await writeFile(join(folder, "token"), "");
+      for (const certificate of ["new", "existing"]) {
+        await (own === undefined ? rm(gitignore, { force: true }) : writeFile(gitignore, own));
+        await ensureDevelopmentCertificate({ folder });
+        const secrets = ["ca.key", "tls.key", "token"].map((name) => `.gatewright/${name}`);
+        expect(git("check-ignore", ...secrets).split(/\s+/), certificate).to.include.members(secrets);
+      }
+      const content = await read(gitignore);
+      expect(content.startsWith(own ?? "*")).to.equal(true);
+      await ensureDevelopmentCertificate({ folder });
+      expect(await read(gitignore)).to.equal(content);
+    });
+  }
+
   it("uses an existing certificate while it is valid", async () => {
     const folder = await newFolder();
     const first = await ensureDevelopmentCertificate({ folder });

@@ -1,5 +1,5 @@
-import { mkdir, writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
+import { ensureSecretFolder } from "@gatewright/core/tls";
 import { waitForShutdownSignal } from "../terminal/signals.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { DevSession } from "./dev-session.ts";
@@ -8,8 +8,7 @@ import type { DevOptions } from "./open-cluster.ts";
 /** Runs `gatewright dev` until Ctrl-C or SIGTERM, or until its terminal closes. */
 export async function runDev(terminal: Terminal, options: DevOptions): Promise<void> {
   const folder = resolve(terminal.cwd, ".gatewright");
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  await writeFile(join(folder, ".gitignore"), "*\n");
+  await ensureSecretFolder(folder, ["kubeconfig", "etcd"]);
   const session = new DevSession(terminal, options, folder);
   let isStarted = false;
   try {
