@@ -82,7 +82,14 @@ describe("a project with vendored packages", () => {
       "gha-creds-1.json",
       "deploy/service account.json",
     ];
-    const unwanted = [...secrets, "plugins/tls.key", "plugins/.env", "src/kubeconfig", "lib/node_modules/a/index.js"];
+    const unwanted = [
+      ...secrets,
+      "plugins/tls.key",
+      "src/ca-key.pem",
+      "plugins/.env",
+      "src/kubeconfig",
+      "lib/node_modules/a/index.js",
+    ];
     for (const file of [...imported, ...data, ...unwanted]) {
       fs.mkdirSync(dirname(join(root, "moved", file)), { recursive: true });
       fs.writeFileSync(join(root, "moved", file), file.endsWith(".json") ? "{}" : "");

@@ -161,7 +161,7 @@ for (const [manager, project] of [
       // The image must not depend on anything outside itself.
       fs.rmSync(machine.repository, { recursive: true });
       const devTools = ["{.,packages/*}/node_modules/{gatewright,typescript}", "node_modules/.pnpm/gatewright@*"];
-      expect(fs.globSync(devTools, { cwd: image })).to.deep.equal([]);
+      expect(fs.globSync([...devTools, ".npmrc", ".yarnrc.yml"], { cwd: image })).to.deep.equal([]);
 
       const tokenPath = `/api/v1/namespaces/${NAMESPACE}/serviceaccounts/${NAME}/token`;
       const { token } = (await plane.request(tokenPath, { body: { spec: {} } })).body.status;
