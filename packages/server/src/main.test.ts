@@ -1,8 +1,9 @@
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
+import { createRequire } from "node:module";
 import { type AddressInfo, createServer } from "node:net";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
@@ -83,6 +84,23 @@ describe("gatewright-server", () => {
     } finally {
       await once(silent.close(), "close");
     }
+  });
+
+  it("gives a plugin's own client the cluster of --kubeconfig and --context", async () => {
+    const kubeconfig = JSON.stringify({
+      clusters: [{ name: "a", cluster: { server: "https://127.0.0.1:1" } }],
+      contexts: ["production", "kind"].map((name) => ({ name, context: { cluster: "a" } })),
+      "current-context": "production",
+    });
+    const clientNode = createRequire(import.meta.resolve("@gatewright/kubernetes")).resolve("@kubernetes/client-node");
+    const plugin = `import { KubeConfig } from "${pathToFileURL(clientNode).href}";
+      const config = new KubeConfig();
+      config.loadFromDefault();
+      console.log(config.getCurrentContext());
+      process.exit();`;
+    const files = { kubeconfig, "gatewright.yaml": withPlugin("./plugin.mjs"), "plugin.mjs": plugin };
+    expect((await run(files, ["--kubeconfig", "kubeconfig"])).stdout).to.equal("production\n");
+    expect((await run(files, ["--kubeconfig", "kubeconfig", "--context", "kind"])).stdout).to.equal("kind\n");
   });
 
   it("exits with 3 if the API server of --kubeconfig and --context cannot be reached", async () => {

@@ -7,6 +7,7 @@ export { DEFAULT_NAME, getDefaultNamespace, getServerIdentity, type ServerIdenti
 export { getInstallAdvice } from "../plugins/install-advice.ts";
 export { CommandError, type ExitCode, exitCodes, formatError, getExitCode } from "../program/errors.ts";
 export { exitAfterOutput } from "../program/exit-after-output.ts";
+export { exportKubeconfig } from "../program/export-kubeconfig.ts";
 export { DEFAULT_CONFIG, findConfig } from "../program/find-config.ts";
 export { reportSlowPlugins } from "../program/report-slow-plugins.ts";
 export { type RunServerOptions, runServer } from "../program/run-server.ts";

@@ -289,6 +289,34 @@ describe("gatewright dev", () => {
       await interrupt(child);
     });
 
+    it("points a plugin's own client-node and kubectl at --context, and keeps the user's .gitignore", async () => {
+      const { kubectl } = await findControlPlane();
+      const folder = await createFolder({
+        ...files,
+        ".gatewright/.gitignore": "token\n",
+        "all.yaml": createKubeconfig("prod", { prod: "https://127.0.0.1:1", test: plane.url }, plane.token("admin")),
+        "message.ts": `
+import { execFileSync } from "node:child_process";
+import { CoreV1Api, KubeConfig } from ${JSON.stringify(import.meta.resolve("@kubernetes/client-node"))};
+const config = new KubeConfig();
+config.loadFromDefault();
+const body = { metadata: { name: "by-client-node" } };
+await config.makeApiClient(CoreV1Api).createNamespacedConfigMap({ namespace: "default", body });
+execFileSync(${JSON.stringify(kubectl)}, ["create", "configmap", "by-kubectl"]);
+export const message = "";`,
+      });
+      const { child, getOutput } = spawnDev(folder, [...options, "--context", "test"]);
+      await waitUntil(() => /Inspector: |failed/.test(getOutput()), { what: "the plugin", timeoutMs: 90_000 });
+      await interrupt(child);
+      const { stdout } = await plane.kubectl(["get", "configmaps"]);
+      expect(stdout, getOutput()).to.include("by-client-node").and.include("by-kubectl");
+      expect((await readFile(join(folder, ".gatewright/.gitignore"), "utf8")).split("\n")).to.include.members([
+        "token",
+        "/kubeconfig",
+        "/ca.key",
+      ]);
+    });
+
     it("prints the API server's warnings about its webhook configurations", async () => {
       const proxy = await startWarningProxy(plane);
       try {
