@@ -64,6 +64,28 @@ describe("connectCluster({ kubeconfig })", () => {
     });
   }
 
+  const expired = { "id-token": `${toJwtSegment({ alg: "none" })}.${toJwtSegment({ exp: 1 })}.x` };
+  const refresh = { "client-id": "a", "refresh-token": "b", "idp-issuer-url": "https://127.0.0.1:1" };
+  for (const [what, provider, advice] of [
+    ["an expired token", { name: "oidc", config: expired }, "Run any kubectl command to renew it"],
+    ["a renewable token", { name: "oidc", config: { ...expired, ...refresh } }, "Run any kubectl command to renew it"],
+    ["only a refresh token", { name: "oidc", config: refresh }, "Run any kubectl command to renew it"],
+    ["no settings", { name: "oidc" }, "Run any kubectl command to renew it"],
+    ["a name that kubectl has removed", { name: "gcp" }, "exec plugin"],
+  ] as const) {
+    it(`never connects anonymously if an auth-provider has ${what}`, async () => {
+      expect((await getConnectError({ "auth-provider": provider })).message).to.include(advice);
+    });
+  }
+
+  it("uses a user's own token if the auth-provider has none", async () => {
+    const user = { token: "abc", "auth-provider": { name: "oidc", config: expired } };
+    await (
+      await connectCluster({ kubeconfig: await writeKubeconfig(folder, { cluster: clusterEntry(), user }) })
+    ).close();
+    expect(lastAuthorization).to.equal("Bearer abc");
+  });
+
   it("doesn't load client-node for a token", async () => {
     const kubeconfig = await writeKubeconfig(folder, { cluster: clusterEntry(), user: { token: "abc" } });
     const script = `import { registerHooks } from "node:module";

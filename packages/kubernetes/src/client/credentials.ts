@@ -63,7 +63,7 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
 async function getCredentials(login: Login, ignoreCache = false): Promise<Credentials> {
   const { proxyUrl } = login;
   const authenticate = () => login.authenticate(ignoreCache);
-  // Add a timeout, because `KubeConfig` would wait forever for an identity provider.
+  // Add a timeout, because reading a file can hang, as on a network drive.
   const options = await (login.hasExecPlugin
     ? authenticate()
     : withTimeout("the login", { timeoutMs: LOGIN_TIMEOUT_MS }, authenticate));

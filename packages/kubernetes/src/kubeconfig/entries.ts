@@ -20,12 +20,18 @@ export interface UserEntry {
   "client-certificate-data"?: string;
   "client-key"?: string;
   "client-key-data"?: string;
-  "auth-provider"?: object;
+  "auth-provider"?: AuthProviderEntry;
   exec?: ExecEntry | undefined;
   as?: string;
   "as-uid"?: string;
   "as-groups"?: string[];
   "as-user-extra"?: Record<string, string[]>;
+}
+
+/** The settings of an `auth-provider`, such as OpenID Connect. */
+export interface AuthProviderEntry {
+  name?: string;
+  config?: object;
 }
 
 /** The settings of an exec credential plugin. */
