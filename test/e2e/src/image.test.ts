@@ -69,7 +69,9 @@ describe("the folder /app of the container image", () => {
     );
     const dependencies = manifests
       .flatMap((manifest) => Object.keys(manifest.dependencies ?? {}))
-      .filter((name) => !/^@(?:gatewright|types)\//.test(name));
+      .filter((name) => !/^@(?:gatewright|types)\//.test(name))
+      // This package has only subpaths.
+      .map((name) => (name === "@exodus/bytes" ? `${name}/encoding-lite.js` : name));
     const modules = find("@gatewright/*/dist/**/*.js").filter((file) => !file.endsWith("/main.js"));
     expect(modules).to.include.members([
       "@gatewright/opentelemetry/dist/with-tracing.js",

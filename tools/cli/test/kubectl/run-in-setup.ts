@@ -13,7 +13,7 @@ export interface Setup {
   user?: object;
   /** Added to the default context. */
   context?: object;
-  /** More files, relative to the home directory, which is also the working directory. Objects are written as JSON. */
+  /** More files, relative to the home directory, which is also the working directory. Plain objects become JSON. */
   files?: Record<string, string | object>;
   env?: Record<string, string>;
   args?: string[];
@@ -41,7 +41,8 @@ export async function runInSetup(cluster: CompanyCluster, setup: Setup, command:
   const home = await cluster.makeFolder();
   for (const [name, content] of Object.entries({ ".kube/config": toKubeconfig(cluster, setup), ...setup.files })) {
     await mkdir(dirname(join(home, name)), { recursive: true });
-    await writeFile(join(home, name), typeof content === "string" ? content : JSON.stringify(content), { mode: 0o700 });
+    const data = typeof content === "string" || Buffer.isBuffer(content) ? content : JSON.stringify(content);
+    await writeFile(join(home, name), data, { mode: 0o700 });
   }
   const argv = [...command, ...(setup.args ?? [])];
   // util-linux's `script` provides the terminal.

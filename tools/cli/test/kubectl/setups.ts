@@ -1,4 +1,5 @@
 // The kubeconfigs and environments in which the CLI must behave like kubectl.
+import { stringify } from "yaml";
 import { type CompanyCluster, FULL_CHAIN_HOST, PRIVATE_HOST, pki } from "./company-cluster.ts";
 import { PROXY_LOGIN } from "./proxies.ts";
 import { PROMPT, type Setup, toKubeconfig } from "./run-in-setup.ts";
@@ -153,7 +154,39 @@ const users: Row[] = [
   ["impersonation behind kubectl proxy", "bob", (c) => ({ cluster: viaKubectlProxy(c), user: { as: "bob" } })],
 ];
 
+/** Returns a setup whose kubeconfig is the result of editing its YAML. */
+function edited(c: CompanyCluster, edit: (yaml: string) => string | Buffer, setup: Setup = {}): Setup {
+  return { files: { ...setup.files, ".kube/config": edit(stringify(toKubeconfig(c, setup))) } };
+}
+const toUtf16 = (yaml: string) => Buffer.from(`\uFEFF${yaml.replaceAll("\n", "\r\n")}`, "utf16le");
+const withInsecure = (c: CompanyCluster, value: string, cluster: object = noCa) =>
+  edited(c, (yaml) => yaml.replace("verify: true", `verify: ${value}`), { cluster: { ...cluster, ...insecure } });
+
 const files: Row[] = [
+  ["UTF-16LE", "alice", (c) => edited(c, toUtf16)],
+  ["UTF-16BE", "alice", (c) => edited(c, (yaml) => toUtf16(yaml).swap16())],
+  ["UTF-8 with a byte order mark", "alice", (c) => edited(c, (yaml) => `\uFEFF${yaml}`)],
+  ["a final ---", "alice", (c) => edited(c, (yaml) => `---\n${yaml}---\n`)],
+  ["an invalid second document", "alice", (c) => edited(c, (yaml) => `${yaml}---\nusers: [`)],
+  ["a repeated key", "bob", (c) => edited(c, (yaml) => yaml.replace(/ +token: /, `$&x\n$&${c.plane.token("bob")} # `))],
+  ["insecure-skip-tls-verify: Yes", "alice", (c) => withInsecure(c, "Yes")],
+  ['insecure-skip-tls-verify: "yes"', "refused", (c) => withInsecure(c, '"yes"')],
+  ["insecure-skip-tls-verify: off", "refused", (c) => withInsecure(c, "off")],
+  ["insecure-skip-tls-verify: no, and a CA", "alice", (c) => withInsecure(c, "no", {})],
+  [
+    "yes and no in an exec plugin's settings",
+    "bob",
+    (c) =>
+      edited(c, (yaml) => yaml, {
+        ...withPlugin(token(c, "bob"), { provideClusterInfo: "on" }),
+        cluster: { extensions: [{ name: "client.authentication.k8s.io/exec", extension: { a: ["yes", "no"] } }] },
+      }),
+  ],
+  [
+    "provideClusterInfo: no",
+    "bob",
+    (c) => edited(c, (yaml) => yaml, withPlugin(token(c, "bob"), { provideClusterInfo: "no" })),
+  ],
   [
     "relative paths",
     "carol",
