@@ -38,8 +38,8 @@ export function listPodDenials(review: SubjectReview, webhooks: Webhooks): PodDe
         const source = { plugin, ...(field !== undefined && { field: `${pods.path}.${field}` }) };
         const doubt = findDoubt(review, pods, call, denial);
         const text = formatDenial(denial);
-        if (doubt === undefined)
-          return { ...source, ...toCertain(text, expectsDenial(webhooks, call.endpoint, plugin)) };
+        const isExpected = expectsDenial(webhooks, call.endpoint, plugin);
+        if (doubt === undefined) return { ...source, ...toCertain(text, isExpected) };
         const result = isUndecided(denial) ? "cannot be reviewed" : "may be denied";
         return { ...source, kind: "warning", message: `the Pods ${result}: ${text}${doubt && `; ${doubt}`}` };
       }),
