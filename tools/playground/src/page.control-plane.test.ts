@@ -301,7 +301,8 @@ describe("the playground page", () => {
     const pod = "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
     const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
     for (const [state, icon, text] of [
-      [{ manifest: DEPLOYMENT, webhook: "" }, "Warning", "Deployment shop, 1 warning"],
+      [{ manifest: DEPLOYMENT, webhook: "" }, "Denied", "the Pods will be denied"],
+      [{ manifest: DEPLOYMENT, webhook: "podTemplates: off" }, "Warning", "Deployment shop, 1 warning"],
       [{ manifest: claim }, "Not checked", "No selected policy matches CREATE of persistentvolumeclaims"],
       [{ webhook: "enforcement: warn" }, "Warning", "Deployment web, 2 warnings"],
       [{ manifest: pod }, "Denied", "spec.containers must be a list"],
