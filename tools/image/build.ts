@@ -62,3 +62,5 @@ install(resolve(folder));
 prune(modules);
 await minify(join(modules, "@kubernetes/client-node/dist/gen"));
 await minify(join(modules, "@opentelemetry/semantic-conventions"));
+await minify(join(modules, "@exodus/bytes"));
+await minify(join(modules, "@noble/hashes"));
