@@ -1,8 +1,7 @@
 /** Decides which objects `--old` reviews as deleted, where comparing the two versions' objects isn't enough. */
 import { basename, join, relative, resolve, sep } from "node:path";
-import { matchesGlob } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
-import { asArray, asString, getPath } from "@gatewright/simulator/unstructured";
+import { createExcludeCheck } from "../files/exclude.ts";
 import type { Manifest } from "../files/read-manifests.ts";
 
 /** An object that another kustomization builds than in the old version. `from` and `to` are their folders. */
@@ -21,10 +20,12 @@ interface Deletions {
 interface Input {
   readonly cwd: string;
   readonly paths: readonly string[];
-  readonly objects: readonly Manifest[];
 }
 
 interface MoveContext extends Input {
+  /** The folders of the kustomizations that are no bases. */
+  readonly built: readonly string[];
+  isSynced(folder: string): boolean;
   isFormerBase(folder: string): boolean;
   /** Returns whether a path of the old version corresponds to a current one. */
   isSamePath(path: string, oldPath: string): boolean;
@@ -33,6 +34,7 @@ interface MoveContext extends Input {
 interface FolderContext extends Input {
   /** The folder with the old manifests. */
   readonly source: string;
+  readonly objects: readonly Manifest[];
   readonly oldObjects: readonly Manifest[];
   readonly exclude: readonly string[] | undefined;
 }
@@ -44,12 +46,9 @@ const contains = (folder: string, path: string) => join(path, sep).startsWith(jo
  * seem to have moved, although nothing applies them.
  */
 export function classifyMoves(moves: readonly Move[], context: MoveContext): Deletions {
-  const { cwd, paths, objects, isFormerBase, isSamePath } = context;
-  const built = [...new Set(objects.flatMap(({ kustomization }) => kustomization ?? []))];
-  const syncedPaths = objects.flatMap(listSyncedPaths);
+  const { cwd, paths, built, isSynced, isFormerBase, isSamePath } = context;
   const isApplied = (folder: string) =>
-    paths.some((path) => resolve(cwd, path) === resolve(cwd, folder)) ||
-    syncedPaths.some((path) => join(resolve(cwd, folder), sep).endsWith(join(sep, path, sep)));
+    paths.some((path) => resolve(cwd, path) === resolve(cwd, folder)) || isSynced(folder);
   const deleted: Manifest[] = [];
   const notes = new Set<string>();
   for (const { old, from, to } of moves) {
@@ -77,21 +76,13 @@ function listAncestors(path: string): string[] {
   return path.split(sep).map((_, depth) => join(path, "../".repeat(depth + 1)));
 }
 
-/** Returns the folders that a Flux Kustomization or an Argo CD Application applies, relative to their repository. */
-function listSyncedPaths({ object }: Manifest): string[] {
-  const spec = getPath(object, "spec");
-  const kind = getPath(object, "kind");
-  if (kind !== "Kustomization" && kind !== "Application") return [];
-  const sources = [spec, getPath(spec, "source"), ...asArray(getPath(spec, "sources"))];
-  return sources.flatMap((source) => asString(getPath(source, "path")) ?? []).filter((path) => /[^./]/.test(path));
-}
-
 /**
  * Selects the deletions among the objects that only a folder of old manifests has. That folder can also have manifests
  * that are outside of `paths`, so only those in the counterpart of a path count.
  */
 export function selectDeletions(missing: readonly Manifest[], context: FolderContext): Deletions {
-  const { cwd, source, exclude = [] } = context;
+  const { cwd, source, exclude } = context;
+  const isExcluded = createExcludeCheck(exclude);
   const counterparts = findCounterparts(context);
   const { deleted = [], unknown = [] } = Object.groupBy(missing, ({ kustomization, file = "" }) => {
     const oldFile = resolve(cwd, kustomization === undefined ? file : join(kustomization, "kustomization.yaml"));
@@ -99,7 +90,7 @@ export function selectDeletions(missing: readonly Manifest[], context: FolderCon
     if (match === undefined) return "unknown";
     // A pattern such as `new/db` hasn't excluded `old/db`.
     const name = relative(cwd, join(match.path, relative(match.oldPath, oldFile)));
-    return exclude.some((pattern) => isExcluded(name, pattern)) ? "excluded" : "deleted";
+    return isExcluded(name.replaceAll(sep, "/")) ? "excluded" : "deleted";
   });
   const note = `objects that only ${source} has, and whose deletion is not checked: ${unknown.length}; use --old git:REF, or the same file names in both versions`;
   return { deleted, notes: unknown.length === 0 ? [] : [note] };
@@ -117,13 +108,10 @@ function findCounterparts({ cwd, paths, source, objects, oldObjects }: FolderCon
   return paths.flatMap((argument) => {
     const path = resolve(cwd, argument);
     const hasCommonFile = (oldPath: string) => !listFiles(objects, path).isDisjointFrom(listFiles(oldObjects, oldPath));
-    const isWhole = paths.length === 1 && (basename(path) === basename(root) || hasCommonFile(root));
-    const oldPath = isWhole ? root : join(root, basename(path));
-    return isWhole || hasCommonFile(oldPath) ? { path, oldPath } : [];
+    const namesake = join(root, basename(path));
+    const isOnlyPath = paths.length === 1;
+    if (isOnlyPath && basename(path) === basename(root)) return { path, oldPath: root };
+    const oldPath = (isOnlyPath ? [namesake, root] : [namesake]).find(hasCommonFile);
+    return oldPath === undefined ? [] : { path, oldPath };
   });
-}
-
-function isExcluded(file: string, pattern: string): boolean {
-  const toSlashes = (path: string) => join(sep, path, sep).replaceAll(/[\\/]+/g, "/");
-  return matchesGlob(`*${toSlashes(pattern)}*`, toSlashes(file));
 }

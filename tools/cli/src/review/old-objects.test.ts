@@ -168,11 +168,24 @@ describeWithGit("gatewright review --old", () => {
     for (const pattern of ["new/db", "./new/db/", "db", "n*/db"]) {
       expect(await run("new", "--exclude", pattern), pattern).to.deep.equal([gone]);
     }
+    expect(await run("new", "--exclude", "new/*c.yaml")).to.deep.equal([database, gone]);
     expect(await run("renamed/old")).to.deep.equal([gone]);
     expect(await run("new/db", "new/a.yaml")).to.deep.equal([database]);
     const terminal = createTestTerminal({ cwd: join(folder.path(), "pair") });
     await runGatewright(["review", "new/db", "--old", "old", ...config], terminal);
     expect(terminal.out()).to.include("whose deletion is not checked: 2;");
+  });
+
+  it("compares a subfolder with its namesake, even if the old folder has a file of the same name", async () => {
+    await writeAll({
+      "nested/old/main.yaml": pod("other", 5),
+      "nested/old/web/main.yaml": pod("a", 5),
+      "nested/old/web/gone.yaml": pod("gone", 5),
+      "nested/new/web/main.yaml": pod("a", 5),
+    });
+    const args = ["new/web", "--old", "old", "-c", "../repository/gatewright.yaml"];
+    const { results } = await review(join(folder.path(), "nested"), args);
+    expect(results).to.deep.equal(["DELETE old/web/gone.yaml gone denied"]);
   });
 
   it("removes fields from the object in --objects that the new manifest no longer has", async () => {
