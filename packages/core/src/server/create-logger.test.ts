@@ -113,6 +113,20 @@ describe("createLogger(level): Logger", () => {
     expect(lines[1]).to.include({ msg: "survived" });
   });
 
+  it("doesn't search what JSON leaves out, such as a large cache", async () => {
+    const lines = await captureLog(
+      "info",
+      `let reads = 0;
+       const entry = { get size() { return ++reads; } };
+       const fields = { cache: new Map([[1, entry]]), client: { entry, toJSON: () => "a client" } };
+       log.child(fields).info(fields, "%j", fields);
+       const error = Object.assign(new Error("found"), { token: "hidden" });
+       log.info({ reads, error, toJSON: () => "ignored", self: { error, toJSON() { return this; } } }, "");`,
+    );
+    expect(lines[1]).to.include({ reads: 0 });
+    expect(JSON.stringify(lines[1])).to.include("found").and.not.include("hidden");
+  });
+
   it("logs an error that is its own cause", async () => {
     const code =
       'const err = new AggregateError([], "loop"); err.errors.push(err.cause = err); log.error({ err }, "");';
