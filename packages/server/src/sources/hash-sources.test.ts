@@ -81,7 +81,7 @@ describe("hashSources(inspected)", () => {
     expect([...sources.keys()][0]).to.equal(CONFIG);
     const plugins = [PLUGIN, "lib/exempt.js", "lib/names.js", "count.cjs", "start.js"];
     expect(sources).to.have.all.keys(CONFIG, "settings.ts", "values.json", ...plugins);
-    for (const [name, hashes] of sources) expect(hashes, name).to.have.length(2);
+    for (const [name, hashes] of sources) expect(hashes, name).to.have.length(3);
   });
 
   for (const [what, name, from, to] of [
@@ -140,6 +140,16 @@ describe("hashSources(inspected)", () => {
     expect(await listChanged({}, "example.com/other:3")).to.deep.equal([]);
   });
 
+  it("ignores the image's constant, also if an option has the value of the old tag", async () => {
+    const hashWith = async (image: string) => {
+      const config = `const image = "${image}";
+        export default { webhooks: { a: forbid({ tags: ["latest"] }) }, deployment: { image } };`;
+      return (await hashFiles({ [CONFIG]: config }, image)).get(CONFIG) ?? [];
+    };
+    const [built, pinned] = [await hashWith("example.com/hook:latest"), await hashWith("example.com/hook@sha256:0a")];
+    expect(built.filter((old, index) => old === pinned[index])).not.to.deep.equal([]);
+  });
+
   it("doesn't blame a file for its importer's change", async () => {
     expect(await listChanged(edit(CONFIG, "max, other", "max, replicas, other"))).to.deep.equal([CONFIG]);
   });
@@ -176,7 +186,7 @@ describe("hashSources(inspected)", () => {
 
   it("hashes a project whose own folder is named build", async () => {
     const sources = await hashFiles({ "build/a.js": "export default 1;", "build/package.json": "{}" });
-    expect(sources.get("a.js")).to.have.length(2);
+    expect(sources.get("a.js")).to.have.length(3);
   });
 
   it("hashes at most 200 files, which can import each other", async () => {

@@ -94,14 +94,17 @@ function use({ statements = [], usedNames, usedStatements }: SourceFile, exporte
 
 /**
  * Hashes the used statements, and also the whole file. Which statements are used depends on other files, and the image
- * can depend on the environment, but an unchanged file must always match.
+ * can depend on the environment, but an unchanged file must always match. The last hash keeps strings that only happen
+ * to be the image's tag, such as `latest` in an option.
  */
 function hashFile({ statements, usedStatements }: SourceFile): string[] {
   if (statements === undefined) return [];
   const used = statements.filter((statement) => usedStatements.has(statement));
-  return [used.map(({ code, codeWithoutImage }) => codeWithoutImage ?? code), statements.map(({ code }) => code)].map(
-    (codes) => createHash("sha256").update(codes.join()).digest("hex"),
-  );
+  return [
+    used.map(({ code, codeWithoutImage }) => codeWithoutImage ?? code),
+    statements.map(({ code }) => code),
+    used.map(({ code }) => code),
+  ].map((codes) => createHash("sha256").update(codes.join()).digest("hex"));
 }
 
 /** Returns the project's file that an import names. Undefined for a package, and for package.json, which builds rewrite. */
