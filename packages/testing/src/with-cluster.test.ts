@@ -1,4 +1,5 @@
 import { mock } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { type ClusterConnection, definePlugin, type ReviewContext } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
@@ -199,6 +200,26 @@ describe("a cluster call without await", () => {
       expect(await runDenial(correct)).to.deep.equal([]);
       expect(await admit([validating(correct)()], request, { cluster: createCluster })).to.include({ allowed: false });
       expect((await runDenial(denyInForEach))[0]?.key).to.equal("unawaited work");
+    } finally {
+      mock.timers.reset();
+    }
+  });
+
+  it("lets a test of admit() advance fake timers after one turn of the event loop", async () => {
+    const plugin = validating(async (context) => {
+      await getShop(context);
+      await getShop(context);
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      context.deny("no");
+    });
+    // The first call loads modules.
+    await admit([validating(correct)()], request, { cluster: createCluster });
+    mock.timers.enable({ apis: ["setTimeout"] });
+    try {
+      const result = admit([plugin()], request, { cluster: createCluster });
+      await setImmediate();
+      mock.timers.tick(500);
+      expect(await Promise.race([result, setImmediate("still waiting")])).to.include({ allowed: false });
     } finally {
       mock.timers.reset();
     }

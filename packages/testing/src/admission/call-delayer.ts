@@ -4,9 +4,12 @@ import type { ReviewContext } from "@gatewright/core";
 /** The order in which the concurrent calls of a handler complete. */
 export type CallOrder = "together" | "oldest first" | "newest first";
 
+/** Far more than a handler needs to finish if it waits for nothing else. */
+const DELAY_MICROTASKS = 1_000;
+
 /**
- * Makes each call of a handler to the cluster take a turn of the event loop, as a cache miss does. A cached result
- * arrives so early that a handler with a missing `await` would still deny in time.
+ * Delays each call of a handler to the cluster, as a cache miss does. A cached result arrives so early that a handler
+ * with a missing `await` would still deny in time.
  */
 export class CallDelayer {
   order: CallOrder = "together";
@@ -22,7 +25,8 @@ export class CallDelayer {
       if (oldest !== undefined && this.order === "together") return oldest.promise;
       const turn = Promise.withResolvers<void>();
       pending.push(turn);
-      void setImmediate().then(() => (this.order === "newest first" ? pending.pop() : pending.shift())?.resolve());
+      const wait = this.order === "together" ? waitForMicrotasks : setImmediate;
+      void wait().then(() => (this.order === "newest first" ? pending.pop() : pending.shift())?.resolve());
       return turn.promise;
     };
     const delay = <Result>(result: Promise<Result>): Promise<Result> => {
@@ -38,4 +42,9 @@ export class CallDelayer {
     });
     return { ...context, cluster, can: (action) => delay(context.can(action)) };
   }
+}
+
+/** Stays in this turn of the event loop, because a test may advance its fake timers in the next one. */
+async function waitForMicrotasks(): Promise<void> {
+  for (let count = 0; count < DELAY_MICROTASKS; count++) await Promise.resolve();
 }
