@@ -108,6 +108,7 @@ describe("reconcile(plugin, { cluster }): Promise<void>", () => {
         await cluster.apply("v1/namespaces", { apiVersion: "v1", kind: "Namespace", metadata });
       }),
     ],
+    "an error for a factory that wasn't called": ["call the function with its configuration", keeper as never],
     "an error for a plugin without reconcile": [
       'plugin "idle" has no reconcile',
       definePlugin({ name: "idle", validate: { on: { "v1/pods": ["*"] }, handle() {} } })(),
@@ -216,6 +217,16 @@ describe("reconcile(plugin) for a plugin that reads the clock", () => {
     let calls = 0;
     await reconcile(annotating(() => ({ done: String(++calls > 0) })));
     expect(calls, "two calls for each of two namespaces").to.equal(4);
+  });
+
+  it("keeps Date as the constructor of dates, by which libraries recognize them", async () => {
+    const cluster = createFakeCluster();
+    await reconcile(
+      annotating(() => ({ isDate: String(new Date(0).constructor === Date) })),
+      { cluster },
+    );
+    expect((await cluster.get("v1/namespaces", "default"))?.metadata.annotations).to.deep.equal({ isDate: "true" });
+    expect(new Date(0).constructor).to.equal(Date);
   });
 
   it("restores the clocks after concurrent runs, even if one fails", async () => {

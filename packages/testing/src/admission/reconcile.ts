@@ -1,4 +1,5 @@
 import type { ClusterSource, Plugin } from "@gatewright/core";
+import { isPlugin } from "@gatewright/core/config";
 import { createPipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { PLUGINS_WEBHOOK } from "./admit.ts";
@@ -32,7 +33,8 @@ export interface ReconcileOptions {
  */
 export async function reconcile(plugin: Plugin, options: ReconcileOptions = {}): Promise<void> {
   const { cluster = () => createFakeCluster() } = options;
-  const hook = plugin.definition?.reconcile;
+  // Leave anything but a plugin to the pipeline's validation.
+  const hook = isPlugin(plugin) ? plugin.definition?.reconcile : undefined;
   const monitor = hook && new TimestampMonitor(plugin, hook);
   const webhooks = { [PLUGINS_WEBHOOK]: { plugins: [monitor?.plugin ?? plugin] } };
   await interceptClocks(async () => {

@@ -43,6 +43,8 @@ function install(): void {
     construct: (target, args, newTarget) => Reflect.construct(target, getArguments(args), newTarget) as Date,
     apply: () => String(Reflect.construct(OriginalDate, getArguments([]))),
   });
+  // Some libraries recognize a date by its constructor.
+  if (Date.prototype.constructor === OriginalDate) replace(Date.prototype, "constructor", Date);
   const { Temporal } = globalThis as { Temporal?: { Now: object } };
   if (Temporal === undefined) return;
   for (const key of TEMPORAL_CLOCKS) {
@@ -53,12 +55,15 @@ function install(): void {
 }
 
 function intercept(owner: object, key: string, handler: ProxyHandler<(...args: unknown[]) => unknown>): void {
-  const original = Reflect.get(owner, key) as () => unknown;
-  const proxy = new Proxy(original, handler);
-  Reflect.set(owner, key, proxy);
+  replace(owner, key, new Proxy(Reflect.get(owner, key) as () => unknown, handler));
+}
+
+function replace(owner: object, key: string, replacement: unknown): void {
+  const original: unknown = Reflect.get(owner, key);
+  Reflect.set(owner, key, replacement);
   restorers.push(() => {
     // Keep what a test has installed meanwhile.
-    if (Reflect.get(owner, key) === proxy) Reflect.set(owner, key, original);
+    if (Reflect.get(owner, key) === replacement) Reflect.set(owner, key, original);
   });
 }
 
