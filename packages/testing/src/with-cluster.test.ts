@@ -114,6 +114,10 @@ describe("a cluster call without await", () => {
       denyLater(context);
       await context.cluster.list("v1/namespaces");
     },
+    "before an awaited cache miss": async (context) => {
+      denyLater(context);
+      await context.cluster.get("v1/namespaces", "missing");
+    },
     "after one that is awaited later": async (context) => {
       const list = context.cluster.list("v1/namespaces");
       denyLater(context);

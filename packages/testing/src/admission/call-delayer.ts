@@ -19,18 +19,20 @@ export class CallDelayer {
   /** Returns a context whose calls are delayed. */
   wrap(context: ReviewContext): ReviewContext {
     const pending: PromiseWithResolvers<void>[] = [];
-    const waitForTurn = (): Promise<void> => {
+    const waitForTurn = (result: Promise<unknown>): Promise<void> => {
       const [oldest] = pending;
       this.hasConcurrentCalls ||= oldest !== undefined;
       if (oldest !== undefined && this.order === "together") return oldest.promise;
       const turn = Promise.withResolvers<void>();
       pending.push(turn);
-      const wait = this.order === "together" ? waitForMicrotasks : setImmediate;
-      void wait().then(() => (this.order === "newest first" ? pending.pop() : pending.shift())?.resolve());
+      // Wait for the result, or a slow call would complete after those that it's meant to precede.
+      const wait =
+        this.order === "together" ? waitForMicrotasks() : Promise.allSettled([result]).then(() => setImmediate());
+      void wait.then(() => (this.order === "newest first" ? pending.pop() : pending.shift())?.resolve());
       return turn.promise;
     };
     const delay = <Result>(result: Promise<Result>): Promise<Result> => {
-      const turn = waitForTurn();
+      const turn = waitForTurn(result);
       return result.finally(() => turn);
     };
     const cluster = new Proxy(context.cluster, {
