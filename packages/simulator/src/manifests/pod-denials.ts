@@ -112,7 +112,7 @@ function findDoubt(review: SubjectReview, pods: PodsReview, call: WebhookCall, d
   const variable = unchecked.find(({ reason }) => reason === "input");
   // A variable in the metadata can also decide whether the webhook is called.
   const value = field === undefined || variable?.field?.startsWith("metadata.") ? pod : getValue(pod, toPointer(field));
-  if (variable !== undefined && JSON.stringify(value ?? "").includes("${")) return "";
+  if (variable !== undefined && (variable.field === field || JSON.stringify(value ?? "").includes("$"))) return "";
   // The placeholders can't satisfy every plugin, so look at the field too.
   if (field !== undefined && mayBeFilled(pod ?? {}, review.object ?? {}, field)) return FILLED;
   const isRepeated = (other: Denial) => other.plugin === plugin && other.field === field && other.message === message;

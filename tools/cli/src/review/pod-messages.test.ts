@@ -214,8 +214,10 @@ describe("gatewright review, for a workload whose Pods an enforced plugin denies
 
   it("only warns if the denied field has a variable, or a mutator hasn't run", async () => {
     const spec = withContainer({ image: ["a:$", "{TAG}"].join("") });
-    const [, ...results] = await review([workload("image", spec), workload("labels", spec)]);
+    const withoutBraces = workload("image", withContainer({ image: "$IMAGE" }));
+    const [, ...results] = await review([workload("image", spec), withoutBraces, workload("labels", spec)]);
     expect(results.map((result) => String(result).split(", ").slice(0, 2).join(", "))).to.deep.equal([
+      UNCERTAIN,
       UNCERTAIN,
       DENIED,
     ]);
