@@ -260,7 +260,9 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       const plugins = [{ plugin: firstPlugin, enforcement: "audit" } as const];
       const audited = await reviewWith("validate", plugins, request, { tooComplex });
       expect(audited).to.deep.include({ kind: "allow", warnings: [] });
-      expect([...audited.auditAnnotations]).to.deep.equal([["one", `would deny: ${message}`]]);
+      expect([...audited.auditAnnotations]).to.deep.equal(
+        ["one", "one.validate"].map((key) => [key, `would deny: ${message}`]),
+      );
       const other = { ...request, resource: { group: "", version: "v1", resource: "services" } };
       expect(await reviewWith("validate", plugins, other, { tooComplex })).to.deep.include({
         kind: "allow",
