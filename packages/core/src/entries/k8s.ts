@@ -23,7 +23,7 @@ export {
 } from "../k8s/pod-template.ts";
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
 export { parseResourceKey, type ResourceParts, splitResourceKey, toApiVersion } from "../k8s/resource.ts";
-export { findResourceIssue, listOperations, type ResourceIssue } from "../k8s/resource-issues.ts";
+export { findResourceIssue, listOperations, type ResourceIssue, SHORT_NAMES } from "../k8s/resource-issues.ts";
 export {
   type AnyRule,
   getAttributes,

@@ -24,8 +24,8 @@ export interface ResourceIssue {
 const MAX_NAME_EDITS = 2;
 const MAX_SUBRESOURCE_EDITS = 3;
 
-/** Short names of resources, such as `deploy`, which kubectl accepts but webhook rules do not. */
-const SHORT_NAMES: Readonly<Record<string, string>> = {
+/** Short names of resources, such as `deploy`, which kubectl accepts but webhook rules do not. @internal */
+export const SHORT_NAMES: Readonly<Record<string, string>> = {
   cj: "cronjobs",
   cm: "configmaps",
   crd: "customresourcedefinitions",

@@ -3,7 +3,7 @@
  * resource, a kind of a newer Kubernetes, or another tool's configuration.
  */
 import { builtinResources } from "@gatewright/core";
-import { findClosestMatch } from "@gatewright/core/k8s";
+import { findClosestMatch, getPlural, SHORT_NAMES } from "@gatewright/core/k8s";
 import { SHAPES } from "../defaults/shapes-table.ts";
 
 /** From this length, a name with two wrong letters is still unlikely to be another word. */
@@ -34,7 +34,9 @@ export function findMisspelling(apiVersion: string, kind: string): Misspelling |
   const mayBeMisplaced = isBuiltinGroup ? kind.length >= LONG_NAME : findClosestMatch(group, NAMED_GROUPS, 1);
   const types = mayBeMisplaced ? [...ownTypes, ...BUILTIN_TYPES] : ownTypes;
   const kinds = types.map((type) => type.kind.toLowerCase());
-  const closestKind = findClosestMatch(kind.toLowerCase(), kinds, kind.length < LONG_NAME ? 1 : 2);
+  const abbreviated = ownTypes.find((type) => getPlural(type.kind) === SHORT_NAMES[kind.toLowerCase()]);
+  const closestKind =
+    abbreviated?.kind.toLowerCase() ?? findClosestMatch(kind.toLowerCase(), kinds, kind.length < LONG_NAME ? 1 : 2);
   const matches = types.filter((type) => type.kind.toLowerCase() === closestKind);
   const match = matches.find((type) => type.apiVersion.endsWith(apiVersion.slice(group.length))) ?? matches[0];
   if (match === undefined) return undefined;
