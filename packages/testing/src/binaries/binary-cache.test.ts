@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, it } from "mocha";
 import { createTemporaryFolder, type TemporaryFolder } from "../../test/control-plane/folders.ts";
 import { cacheBinaries } from "./binary-cache.ts";
 import { getPlatform } from "./platform.ts";
+import { waitUntil } from "./wait-until.ts";
 
 describe("cacheBinaries({ name, version, binaries, create, log, env })", () => {
   let folder: TemporaryFolder;
@@ -39,8 +40,14 @@ describe("cacheBinaries({ name, version, binaries, create, log, env })", () => {
   const expectOnly = (names: string[]) => expect(readdirSync(dirname(target))).to.deep.equal(names);
 
   it("creates the binaries once, even for concurrent calls, and again if one was removed", async () => {
-    expect(await Promise.all([cache(), cache()])).to.deep.equal([target, target]);
-    if (process.platform === "linux") {
+    const hasLock = process.platform === "linux";
+    // Hold the lock until the other call has asked for it.
+    const create = async (workspace: string) => {
+      if (hasLock) await waitUntil(async () => lines.length > 0, { what: "the other call to wait" });
+      return createBoth(workspace);
+    };
+    expect(await Promise.all([cache(create), cache(create)])).to.deep.equal([target, target]);
+    if (hasLock) {
       expect(lines).to.deep.equal([`Waiting for another process to create ${target}`]);
       expect(creations).to.equal(1);
     }
