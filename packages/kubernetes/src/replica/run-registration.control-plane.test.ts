@@ -117,6 +117,9 @@ describe("startRegistration(options, context), on a real API server, while no we
     await cluster.install();
     const name = "combined-pem";
     const connection = await connectCluster({ kubeconfig: cluster.plane.kubeconfig });
+    // The webhooks of an earlier test would block the CRD.
+    await removeConfigurations(connection, "gatewright", undefined);
+    await untilGone();
     await connection.create(CRDS, widgetCrd(), { fieldManager: "test" });
     const { cert, ca } = await issueCertificate("127.0.0.1");
     const combined = ca + generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" });

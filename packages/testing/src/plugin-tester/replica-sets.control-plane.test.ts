@@ -29,9 +29,12 @@ describe("a mutator of Pod templates, and a Deployment that is older than it", (
   const listReplicaSets = async (app: string) =>
     (await served.plane.request(`${APPS}/replicasets?labelSelector=app=${app}`)).body.items;
 
-  it("makes the controller create one ReplicaSet after another", async () => {
+  it("makes the controller replace its ReplicaSet, which the server denies", async () => {
     await served.plane.request(`${APPS}/deployments`, { body: workload("Deployment", "unsafe") });
-    await waitUntil(async () => (await listReplicaSets("unsafe")).length >= 5, { what: "five ReplicaSets" });
+    const isDenied = async () =>
+      (await served.plane.request(`${APPS}/deployments/unsafe`)).text.includes("without end");
+    await waitUntil(isDenied, { what: "the denial of a second ReplicaSet" });
+    expect(await listReplicaSets("unsafe")).to.have.length(1);
     await served.plane.request(`${APPS}/deployments/unsafe`, { method: "DELETE" });
   });
 
