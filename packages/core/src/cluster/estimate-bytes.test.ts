@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { after, describe, it } from "mocha";
 import { collectGarbage } from "../../test/kept-memory.ts";
 import { attachDigits } from "../json/stored-integers.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
@@ -31,11 +31,15 @@ describe("estimateBytes(object)", () => {
     return transform(object);
   };
   const getHeapUsed = () => (collectGarbage(), process.memoryUsage().heapUsed);
+  // V8 can hold on to an earlier test's object for a while, and then free it in the middle of a measurement.
+  const kept: object[] = [];
+  after(() => kept.splice(0));
 
   for (const [shape, createPadding] of Object.entries(paddings)) {
     it(`is close to the memory that a cache needs for ${shape}`, () => {
       const before = getHeapUsed();
       const cached = (() => toCached(createPadding()))();
+      kept.push(cached);
       const used = getHeapUsed() - before;
       expect(estimateBytes(cached) / used).to.be.within(0.6, 2);
     });
