@@ -134,13 +134,13 @@ describe("hashSources(inspected)", () => {
     });
   }
 
-  it("ignores the image and its tag beside options, also if the environment overrides them", async () => {
+  it("ignores the image and its tag beside options, even if the environment overrides them", async () => {
     const values = '{ "teams": ["shop"], "image": "example.com/hook:v2@sha256:0a", "tag": "v2" }';
     expect(await listChanged({ "values.json": values }, "example.com/hook:v2@sha256:0a")).to.deep.equal([]);
     expect(await listChanged({}, "example.com/other:3")).to.deep.equal([]);
   });
 
-  it("ignores the image's constant, also if an option has the value of the old tag", async () => {
+  it("ignores the image's constant, even if an option has the value of the old tag", async () => {
     const hashWith = async (image: string) => {
       const config = `const image = "${image}";
         export default { webhooks: { a: forbid({ tags: ["latest"] }) }, deployment: { image } };`;

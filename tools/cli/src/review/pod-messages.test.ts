@@ -155,7 +155,7 @@ describe("gatewright review, for a workload whose Pods an enforced plugin denies
   const DENIED = "denied, the Pods will be denied";
   const UNCERTAIN = "allowed, the Pods may be denied";
 
-  it("fails for every kind of workload, also if the plugin has a warning for the workload itself", async () => {
+  it("fails for every kind of workload, even if the plugin has a warning for the workload itself", async () => {
     const kinds = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job", "CronJob"];
     expect(await review(kinds.map((kind) => workload("always", {}, kind)))).to.deep.equal([
       1,
