@@ -3,9 +3,9 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ConfigurationError, type ErrorCode } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
+import { getImportAdvice } from "../plugins/import-advice.ts";
 import { getDefaultExport, importUrl } from "../plugins/import-module.ts";
 import { getInstallAdvice } from "../plugins/install-advice.ts";
-import { getTypeScriptAdvice } from "../plugins/typescript-advice.ts";
 import { type Declaration, getDeclaration } from "./define-config.ts";
 
 /**
@@ -47,7 +47,7 @@ export async function importConfig(path: string, findTranspiler?: FindTranspiler
       const message = `imports ${missing}, which is not installed in this project: ${getInstallAdvice(missing)}`;
       throw createError("GW_CONFIG_IMPORT", message);
     }
-    const advice = importTranspiled === undefined ? getTypeScriptAdvice(path, error) : TRANSPILER_ADVICE;
+    const advice = importTranspiled === undefined ? getImportAdvice(path, error) : TRANSPILER_ADVICE;
     throw createError("GW_CONFIG_IMPORT", `cannot be imported: ${reason}${advice}`);
   }
   const declaration = getDeclaration(getDefaultExport(namespace));

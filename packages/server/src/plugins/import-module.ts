@@ -6,9 +6,9 @@ import { dirname, isAbsolute, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ErrorCode } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
+import { getImportAdvice } from "./import-advice.ts";
 import { getInstallAdvice } from "./install-advice.ts";
 import { getPackageName, suggestPlugin } from "./suggest-plugin.ts";
-import { getTypeScriptAdvice } from "./typescript-advice.ts";
 
 const PACKAGE_NAME = /^(?:@[\w.-]+\/[\w.-]|\w)[\w.-]*$/;
 
@@ -84,7 +84,7 @@ function describeMissingPackage(specifier: string, folder: string): ImportProble
 
 function describeImportError(specifier: string, folder: string, error: unknown): ImportProblem {
   const reason = describeError(error).replaceAll("\n", " ");
-  const message = `cannot import ${JSON.stringify(specifier)}: ${reason}${getTypeScriptAdvice(specifier, error)}`;
+  const message = `cannot import ${JSON.stringify(specifier)}: ${reason}${getImportAdvice(specifier, error)}`;
   const isMissing = NOT_FOUND_CODE.test((error as NodeJS.ErrnoException | null)?.code ?? "");
   if (!isMissing) return { code: "GW_PLUGIN_INVALID", message };
   const hint = suggestPlugin(specifier, folder);
