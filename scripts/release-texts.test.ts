@@ -34,7 +34,7 @@ describe("until-release blocks", () => {
   it("contain every reference to a published package, image, chart or site", () => {
     const published = [
       /npm (?:create|init) @?gatewright/,
-      /(?:npm (?:i|install|add|exec)|pnpm (?:add|dlx)|yarn (?:add|dlx))(?: [\w@/.-]+)* @?gatewright(?![\w-])/,
+      /(?:npm (?:i|install|add|exec)|pnpm (?:add|dlx)|yarn (?:add|dlx))(?: [\w@/.=-]+)* @?gatewright(?![\w-]|\/core@git\+)/,
       // Without `--no-install`, npx downloads the package if a command runs outside of a project.
       /npx (?:(?:-y|--yes|-p) )?(?:@|create-)?gatewright/,
       /(?:ghcr\.io|docker\.io|quay\.io|github(?:usercontent)?\.com)[/:]gatewright/,
