@@ -1,4 +1,4 @@
-/** Checks the imports of all packages: `npm run check:imports`. `docs/architecture.md` lists the rules. */
+/** Checks the imports of all packages: `npm run check imports`. `docs/architecture.md` lists the rules. */
 import { globSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Statement, VariableDeclarator } from "@swc/core";

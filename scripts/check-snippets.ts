@@ -1,5 +1,5 @@
 /**
- * Type-checks the code in the documentation against the built packages: `npm run check:snippets`. Also lints it, and the
+ * Type-checks the documentation's code against the built packages: `npm run check snippets`. Also lints it, and the
  * other code that users copy, with `.oxlintrc.examples.jsonc`.
  *
  * Each ```ts block becomes a module in `.cache/snippets`.

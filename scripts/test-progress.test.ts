@@ -54,7 +54,7 @@ describe("TestProgress", () => {
   });
 
   it("prints one line for all checks", () => {
-    const [types, lint] = [{ name: "check:types" }, { name: "check:lint" }];
+    const [types, lint] = [{ name: "check types" }, { name: "check lint" }];
     const { lines, finish } = start(types, lint);
     finish(types, false);
     finish(lint, true);

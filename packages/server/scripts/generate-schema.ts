@@ -17,6 +17,6 @@ const file = new URL("../gatewright.schema.json", import.meta.url);
 if (!values.check) {
   writeFileSync(file, text);
 } else if (readFileSync(file, "utf8") !== text) {
-  console.error("gatewright.schema.json is out of date: run npm run generate:schema");
+  console.error("gatewright.schema.json is out of date: run npm run generate schema");
   process.exitCode = 1;
 }

@@ -13,7 +13,7 @@ export function writeGeneratedFiles(files: Readonly<Record<string, string>>): vo
   for (const [file, text] of Object.entries(files)) {
     if (existsSync(file) && readFileSync(file, "utf8") === text) continue;
     if (check) {
-      console.error(`${relative(".", file)} is out of date. Run: npm run generate:docs`);
+      console.error(`${relative(".", file)} is out of date. Run: npm run generate docs`);
       process.exitCode = 1;
     } else {
       writeFileSync(file, text);

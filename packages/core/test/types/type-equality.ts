@@ -1,4 +1,4 @@
-// Type tests are compiled and never run: `npm run check:types` is the test. An unused `@ts-expect-error` is an
+// Type tests are compiled and never run: `npm run check types` is the test. An unused `@ts-expect-error` is an
 // error, so each `@ts-expect-error` asserts that the compiler rejects the next line.
 
 export type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
