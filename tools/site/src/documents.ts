@@ -4,10 +4,10 @@ import { globSync } from "node:fs";
 import { matchesGlob, posix } from "node:path";
 import { getTitle, type Page, ROOT, readRepositoryFile, toBlock } from "./page.ts";
 
-/** A glob for the files that become pages, unless they match `TEMPLATES`. */
+/** A glob for the files that become pages, unless they match `NOT_FOR_USERS`. */
 const DOCUMENTS =
   "{*.md,{docs,packages,extras,examples,test/bench,tools/{cli,create-gatewright,playground}}/**/*.md,tools/site/index.md}";
-const TEMPLATES = /\/templates\/|\/template\.md$/;
+const NOT_FOR_USERS = /\/templates\/|\/template\.md$|^MAINTAINING\.md$/;
 
 /** The first matching pattern gives the route of a file. */
 const ROUTES: [RegExp, string][] = [
@@ -71,7 +71,7 @@ function listMarkdownFiles(): string[] {
 
 export function readDocuments(): Page[] {
   const pages = listMarkdownFiles()
-    .filter((source) => matchesGlob(source, DOCUMENTS) && !TEMPLATES.test(source))
+    .filter((source) => matchesGlob(source, DOCUMENTS) && !NOT_FOR_USERS.test(source))
     .map((source) => {
       const route = toRoute(source);
       const policy = getPolicyName(source);
