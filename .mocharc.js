@@ -4,7 +4,7 @@ import { isUnitTest } from "./scripts/test-kinds.ts";
 const files = globSync(process.argv.filter((argument) => argument.endsWith(".ts")));
 
 export default {
-  require: ["./scripts/fail-on-leaks.ts"],
+  require: ["./scripts/fail-on-leaks.ts", "./scripts/seed-property-tests.ts"],
   "forbid-only": true,
   "fail-zero": true,
   slow: 1000,
