@@ -4,6 +4,7 @@ import { expect } from "chai";
 import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createWorkloadRequest, podRequest } from "../../test/reviews.ts";
+import { type StoppedClock, stopClock } from "../../test/stopped-clock.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { definePlugin, type ReviewContext } from "../plugin/define-plugin.ts";
@@ -15,6 +16,8 @@ const TIMEOUT_MS = 400;
 
 const PODS = "v1/pods";
 const DEPLOYMENTS = "apps/v1/deployments";
+
+let clock: StoppedClock;
 
 const wait = () => new Promise<void>((resolve) => void setTimeout(resolve, TICK_MS * 2));
 const handlers = {
@@ -71,6 +74,7 @@ async function advanceClockUntil<T>(promise: Promise<T>): Promise<T> {
   for (;;) {
     const result = await Promise.race([promise, nextTurn()]);
     if (result !== undefined) return result;
+    clock.advance(TICK_MS);
     mock.timers.tick(TICK_MS);
   }
 }
@@ -95,8 +99,8 @@ async function isAdmitted(cases: readonly WebhookCase[], request: AdmissionReque
 describe("a failing plugin", () => {
   const deployment = createWorkloadRequest("Deployment");
   beforeEach(() => {
-    mock.timers.enable({ apis: ["setTimeout", "Date"] });
-    mock.method(performance, "now", () => Date.now());
+    mock.timers.enable({ apis: ["setTimeout"] });
+    clock = stopClock();
   });
   afterEach(() => mock.reset());
 

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useServers } from "../../test/servers.ts";
+import { stopClock } from "../../test/stopped-clock.ts";
 import { CRD_NAME, GROUP, widget, widgets } from "../../test/widgets.ts";
 import type { Conversion, VersionConverter } from "../conversion/define-conversion.ts";
 import { ConfigurationError } from "../errors.ts";
@@ -29,9 +30,9 @@ describe("a server with conversions", () => {
   const start = async (conversion: Conversion = widgets, options: Partial<ServerOptions> = {}) => {
     const started = await startServer([plugin()], { conversions: [conversion], ...options });
     const headers = { "Content-Type": "application/json" };
-    const post = (body: string, query = "") =>
+    const post = (body: string, query = "?timeout=60s") =>
       started.call(`/convert/${CRD_NAME}${query}`, { method: "POST", headers, body });
-    const convert = async (version: string, objects: unknown, query = "") =>
+    const convert = async (version: string, objects: unknown, query = "?timeout=60s") =>
       JSON.parse((await post(toReview(version, objects), query)).body).response;
     return { ...started, post, convert };
   };
@@ -124,13 +125,14 @@ describe("a server with conversions", () => {
   });
 
   it("lets other requests run between the two steps of a slow object", async () => {
+    const clock = stopClock();
     const events: string[] = [];
     const { convert } = await start({
       ...widgets,
       versions: {
         ...withConverter((object) => {
           setImmediate(() => events.push("other work"));
-          for (const end = performance.now() + 20; performance.now() < end;);
+          clock.block(20);
           return object;
         }).versions,
         v1alpha1: { toHub: (object) => object, fromHub: (object) => (events.push("fromHub"), object) },
@@ -144,7 +146,7 @@ describe("a server with conversions", () => {
     const { convert } = await start();
     const spec = { size: 1, padding: Array.from({ length: 30 }, () => 0) };
     const objects = Array.from({ length: 10_000 }, (_, index) => widget("v1", spec, `w${index}`));
-    const { convertedObjects } = await convert("v2", objects, "?timeout=30s");
+    const { convertedObjects } = await convert("v2", objects);
     expect(convertedObjects).to.have.length(10_000);
     expect(convertedObjects[9_999]).to.deep.equal(widget("v2", { scale: { replicas: 1 } }, "w9999"));
   });
@@ -204,12 +206,13 @@ describe("a server with conversions", () => {
   });
 
   it("stops at the timeout of the request, and handles other requests meanwhile", async () => {
+    const clock = stopClock();
     const begun = Promise.withResolvers<void>();
     const { convert, call } = await start(
       withConverter((object) => {
         begun.resolve();
-        // Block the event loop for 11 ms, so that 500 objects take longer than the timeout.
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 11);
+        // Each object fills a turn of the event loop, and 164 of them use up the 1.8 s that the request gets.
+        clock.advance(11);
         return object;
       }),
     );
@@ -221,7 +224,7 @@ describe("a server with conversions", () => {
     );
     await begun.promise;
     expect(await Promise.race([converting, call("/healthz")])).to.include({ body: "ok" });
-    expect((await converting).result.message).to.match(/^timed out after \d+ of 500 objects$/);
+    expect((await converting).result.message).to.equal("timed out after 164 of 500 objects");
   });
 
   it("rejects bodies that aren't a valid ConversionReview or are too large", async () => {

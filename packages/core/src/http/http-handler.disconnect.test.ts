@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createReview, plugin } from "../../test/reviews.ts";
 import { type Connection, createLatch, type Latch, post, until, useServers, WEBHOOK } from "../../test/servers.ts";
+import { stopClock } from "../../test/stopped-clock.ts";
 
 const PATH = `/mutate/${WEBHOOK}`;
 
@@ -20,6 +21,7 @@ describe("createHttpHandler(options): a client that closes its connection", () =
   let entered: Latch;
   let finished: Latch;
   beforeEach(() => {
+    stopClock();
     [held, entered, finished] = [createLatch(), createLatch(), createLatch()];
     process.prependListener("unhandledRejection", recordUnhandled);
   });

@@ -2,9 +2,10 @@ import { once } from "node:events";
 import { Agent } from "node:https";
 import { expect } from "chai";
 import type { Middleware } from "koa";
-import { describe, it } from "mocha";
+import { beforeEach, describe, it } from "mocha";
 import { createReview, plugin, podRequest } from "../../test/reviews.ts";
 import { type Call, type HttpResponse, post, readAll, useServers, WEBHOOK } from "../../test/servers.ts";
+import { stopClock } from "../../test/stopped-clock.ts";
 import type { AdmissionResponse } from "../k8s/admission-review.ts";
 import { parseTimeout } from "./route-runner.ts";
 
@@ -14,6 +15,7 @@ const allow = plugin("allow", { validate() {} });
 
 describe("createHttpHandler(options): HttpHandler", () => {
   const start = useServers();
+  beforeEach(() => void stopClock());
 
   /** Starts a server that allows everything, and returns the response to one call. */
   async function getResponse(path: string, call: Call = {}): Promise<HttpResponse> {
@@ -279,9 +281,11 @@ describe("createHttpHandler(options): HttpHandler", () => {
     const server = await start([allow]);
     const padded = (bytes: number) => createReview().padEnd(bytes, " ");
     const limit = 20 * 1024 * 1024;
-    const call = (body: string) => server.call(PATH, { method: "POST", headers: JSON_TYPE, body });
-    expect((await call(padded(limit))).status).to.equal(200);
-    expect((await call(padded(limit + 1))).status).to.equal(413);
+    expect((await server.review(PATH, padded(limit))).allowed).to.equal(true);
+    // Send only the head, because a client that is still sending can miss the response.
+    const connection = await server.connect();
+    connection.write(post(PATH, padded(limit + 1)).slice(0, -(limit + 1)));
+    expect(await readAll(connection)).to.match(/^HTTP\/1.1 413 /);
   });
 
   it("handles probes with GET and HEAD, also with a query", async () => {

@@ -6,11 +6,15 @@ import v8 from "node:v8";
 import { expect } from "chai";
 import type { Middleware } from "koa";
 import { describe, it } from "mocha";
+import { settled } from "../../test/fake-clock.ts";
 import { createReview, plugin } from "../../test/reviews.ts";
 import { createLatch, post, readAll, until, useServers, WEBHOOK } from "../../test/servers.ts";
+import { stopClock } from "../../test/stopped-clock.ts";
 import { CRD_NAME, GROUP, widget, widgets } from "../../test/widgets.ts";
 
 const PATH = `/validate/${WEBHOOK}`;
+/** For reviews that a test holds back. They must not time out before the test does. */
+const HELD_PATH = `${PATH}?timeout=60s`;
 const CONVERT = `/convert/${CRD_NAME}`;
 const MIB = 2 ** 20;
 
@@ -42,13 +46,13 @@ describe("a server under load", () => {
   };
   for (const [name, wait] of Object.entries(waits)) {
     it(`responds to probes ahead of queued reviews if a plugin blocks after awaiting ${name}`, async () => {
+      const clock = stopClock({ runsWhileIdle: true });
       let reviewed = 0;
       let blockMs = 25;
       const computes = plugin("computes", {
         async validate() {
           await wait();
-          const end = performance.now() + blockMs;
-          while (performance.now() < end);
+          clock.block(blockMs);
           reviewed++;
         },
       });
@@ -91,7 +95,7 @@ describe("a server under load", () => {
     const server = await withSmallHeap(() =>
       start([holds], { conversions: [widgets], middleware: [count], ...options }),
     );
-    const first = server.call(PATH, toCall(createReview({ uid: "first" }).padEnd(2 * MIB)));
+    const first = server.call(HELD_PATH, toCall(createReview({ uid: "first" }).padEnd(2 * MIB)));
     await until("the first review runs", () => reviewed.length === 1);
     const release = () => {
       held.open();
@@ -115,7 +119,7 @@ describe("a server under load", () => {
   it("skips a queued review whose client has disconnected", async () => {
     const { connect, review, release, reviewed, seen } = await startBlocked();
     const connection = await connect();
-    connection.write(post(PATH, createReview({ uid: "gone" }).padEnd(2 * MIB)));
+    connection.write(post(HELD_PATH, createReview({ uid: "gone" }).padEnd(2 * MIB)));
     await until("the review waits", () => seen.bodies === 2);
     connection.reset();
     await until("the connection is closed", () => seen.closed === 1);
@@ -160,7 +164,7 @@ describe("a server under load", () => {
     const { call, release, reviewed, seen } = await startBlocked({ maxRequestBytes: 2 * MIB });
     const queued = [];
     for (let count = 1; count <= 4; count++) {
-      queued.push(call(PATH, toCall(createReview({ uid: "queued" }).padEnd(2 * MIB - 1_000 * count))));
+      queued.push(call(HELD_PATH, toCall(createReview({ uid: "queued" }).padEnd(2 * MIB - 1_000 * count))));
       await until("the review waits", () => seen.bodies === count + 1);
     }
     expect((await release()).status).to.equal(200);
@@ -180,7 +184,10 @@ describe("a server under load", () => {
     });
     const { call, review } = await start([holds], { conversions: [widgets] });
     const padding = Array.from({ length: 2 ** 20 }, () => 0);
-    const hugeReview = call(PATH, toCall(createReview({ uid: "huge", operation: "UPDATE", oldObject: { padding } })));
+    const hugeReview = call(
+      HELD_PATH,
+      toCall(createReview({ uid: "huge", operation: "UPDATE", oldObject: { padding } })),
+    );
     await until("the huge review runs", () => isHeld);
     const hugeConversion = toCall(JSON.stringify({ ...JSON.parse(conversionReview), padding }));
     const waiting = call(`${CONVERT}?timeout=60s`, hugeConversion);
@@ -200,7 +207,7 @@ describe("a server under load", () => {
           async mutate() {
             running.calls++;
             running.most = Math.max(running.most, ++running.now);
-            await delay(20);
+            await settled();
             running.now--;
           },
           validate() {},

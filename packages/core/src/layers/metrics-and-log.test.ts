@@ -1,9 +1,9 @@
 import { once } from "node:events";
-import { mock } from "node:test";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordingLogger, type Line } from "../../test/log-recorder.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
+import { type StoppedClock, stopClock } from "../../test/stopped-clock.ts";
 import type { Outcome } from "../admission/outcome.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { createMetrics } from "../metrics/server-metrics.ts";
@@ -22,6 +22,7 @@ interface Fixture {
   /** Returns the lines at level `info` and above. */
   written: () => Line[];
   metrics: () => Promise<string>;
+  clock: StoppedClock;
 }
 
 async function setUp(
@@ -44,6 +45,7 @@ async function setUp(
     lines: log.lines,
     written: log.written,
     metrics: () => metrics.registry.metrics(),
+    clock: stopClock(),
   };
 }
 
@@ -116,22 +118,17 @@ describe("withMetricsAndLog(next, endpoint, metrics, log): ReviewHandler", () =>
   });
 
   it("logs a warning if a plugin takes half a second to allow a request", async () => {
-    const now = performance.now.bind(performance);
-    let addedMs = 0;
-    mock.method(performance, "now", () => now() + addedMs);
-    const { review, written } = await setUp("validate", {
+    const { review, written, clock } = await setUp("validate", {
       fast: () => {},
       slow: async () => {
         await Promise.resolve();
-        addedMs = 510;
+        clock.advance(500);
       },
     });
     await review();
-    mock.restoreAll();
     expect(written()).to.have.length(1);
-    const line = { ...commonFields, level: "warn", plugin: "slow", message: "slow plugin" };
+    const line = { ...commonFields, level: "warn", plugin: "slow", ms: 500, message: "slow plugin" };
     expect(written()[0]).to.include(line);
-    expect(written()[0]?.["ms"]).to.be.at.least(500);
   });
 
   it("logs a denial in one line, with its user, object and plugins", async () => {

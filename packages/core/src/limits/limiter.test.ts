@@ -1,19 +1,20 @@
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { beforeEach, describe, it } from "mocha";
 import { until } from "../../test/servers.ts";
+import { type StoppedClock, stopClock } from "../../test/stopped-clock.ts";
 import { Limiter, type Reservation } from "./limiter.ts";
 
-function reserve(bytes: number, waitMs = 60_000, timeoutMs = 60_000): Reservation {
+const HOUR_MS = 3_600_000;
+
+function reserve(bytes: number, waitMs = HOUR_MS, timeoutMs = HOUR_MS): Reservation {
   return { bytes, startBy: performance.now() + waitMs, deadline: performance.now() + timeoutMs };
 }
 
-function block(milliseconds: number): void {
-  const end = performance.now() + milliseconds;
-  while (performance.now() < end);
-}
-
 describe("Limiter", () => {
+  let clock: StoppedClock;
+  beforeEach(() => void (clock = stopClock({ runsWhileIdle: true })));
+
   /** Queues requests of these sizes, and returns a list that collects them as they start. */
   function enqueue(limiter: Limiter, ...sizes: number[]): Reservation[] {
     const started: Reservation[] = [];
@@ -64,7 +65,7 @@ describe("Limiter", () => {
 
   it("releases a reservation at its deadline, and only once", async () => {
     const limiter = new Limiter(10);
-    const lost = await acquire(limiter, reserve(10, 60_000, 30));
+    const lost = await acquire(limiter, reserve(10, HOUR_MS, 30));
     await limiter.acquire(reserve(10));
     limiter.release(lost);
     await expectRejection(limiter, 1);
@@ -74,7 +75,7 @@ describe("Limiter", () => {
     const limiter = new Limiter(0);
     const first = await acquire(limiter, reserve(1));
     const result = limiter.acquire(reserve(1, 1)).catch((error: unknown) => error);
-    block(2);
+    clock.block(2);
     limiter.release(first);
     expect(await result).to.have.property("status", 429);
   });
@@ -84,12 +85,12 @@ describe("Limiter", () => {
     const order: string[] = [];
     const handle = async () => {
       await limiter.acquire(reserve(1));
-      block(25);
+      clock.block(25);
       order.push("request");
       void delay(1).then(() => order.push("timer"));
     };
     await limiter.acquire(reserve(1));
-    block(25);
+    clock.block(25);
     await Promise.all([handle(), handle(), handle()]);
     expect(order.join()).to.equal("request,timer,request,timer,request");
     await delay(2);
@@ -101,21 +102,21 @@ describe("Limiter", () => {
     const order: string[] = [];
     const run = async (limiter: Limiter, name: string, milliseconds: number) => {
       const reservation = await acquire(limiter, reserve(1));
-      block(milliseconds);
+      clock.block(milliseconds);
       order.push(name);
       limiter.release(reservation);
     };
-    await run(conversions, "conversion", 500);
+    await run(conversions, "conversion", 60_000);
     await Promise.all([run(conversions, "conversion", 0), ...[1, 2, 3].map(() => run(reviews, "review", 21))]);
     expect(order.join()).to.equal("conversion,review,review,review,conversion");
   });
 
   it("keeps up while other code keeps the event loop busy in long turns", async () => {
     const limiter = new Limiter(100);
-    block(25);
+    clock.block(25);
     const started = enqueue(limiter, ...Array<number>(30).fill(1));
     let turns = 0;
-    for (; started.length < 30; turns++) await nextTurn().then(() => block(50));
+    for (; started.length < 30; turns++) await nextTurn().then(() => clock.block(50));
     expect(turns).to.be.below(30);
   });
 });

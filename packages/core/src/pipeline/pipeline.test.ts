@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordingObserver, plugin, podRequest, reviewWith } from "../../test/reviews.ts";
+import { stopClock } from "../../test/stopped-clock.ts";
 import { GatewrightError } from "../errors.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
@@ -200,21 +201,24 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     expect(await isPatched({ alwaysApply: true }, { exceptions })).to.equal(false);
   });
 
-  const hangs = plugin("hangs", { mutate: () => new Promise<void>(() => {}) });
-
   it("still runs later mutators after one has timed out", async () => {
+    const clock = stopClock();
+    const usesAllTime = plugin("hangs", {
+      mutate: (_request, { signal }) => new Promise(() => signal.addEventListener("abort", () => clock.advance(20))),
+    });
     const denies = plugin("denies", {
       async mutate(_request, { deny }) {
         await new Promise((resolve) => setImmediate(resolve));
         deny("certain");
       },
     });
-    const { kind, errors } = await reviewWith("mutate", [hangs, denies], {}, { timeoutMs: 1_000 });
+    const { kind, errors } = await reviewWith("mutate", [usesAllTime, denies], {}, { timeoutMs: 20 });
     expect(kind).to.equal("deny");
     expect(errors.map(({ plugin: name }) => name)).to.deep.equal(["hangs"]);
   });
 
   it("runs enforced mutators before it waits for one without enforcement", async () => {
+    const hangs = plugin("hangs", { mutate: () => new Promise<void>(() => {}) });
     const labels = plugin("labels", {
       mutate: ({ object }) => void (object.metadata.labels["set"] = "1"),
     });

@@ -54,6 +54,9 @@ describe("LogOutput", () => {
         const child = run(
           `if (${isPiped && process.platform === "linux"}) (await import("node:child_process")).execFileSync("true", { stdio: "inherit" });
            logLines(1_500, 100_000);
+           // From here on, a busy machine must not look like a reader that has stopped.
+           const now = performance.now();
+           performance.now = () => now;
            gc();
            gc();
            const { heapUsed, arrayBuffers } = process.memoryUsage();

@@ -51,7 +51,7 @@ describe("serve(options): the probes after a plugin's uncaught error", () => {
       }
       const one = definePlugin({ name: "one", validate: { on, handle }, ${plugin} });
       await serve({
-        webhooks: { "a.example.com": { plugins: [one()] } },
+        webhooks: { "a.example.com": { plugins: [{ plugin: one(), timeoutSeconds: 0.1 }] } },
         port: 0,
         host: "127.0.0.1",
         tls: { development: { folder: ${JSON.stringify(await certificateFolder())} } },
@@ -75,16 +75,19 @@ describe("serve(options): the probes after a plugin's uncaught error", () => {
     return `${response.statusCode} ${await text(response)}`;
   }
 
-  function review(name: string, path = "/validate/a.example.com") {
+  function review(name: string) {
     const object = { apiVersion: "v1", kind: "Pod", metadata: { name, namespace: "shop" } };
     const options = { uid: "a", resource: "v1/pods", object, oldObject: null, userInfo: { username: "alice" } };
     const body = { request: createRequest({ ...options, operation: "CREATE" }) };
-    return call(path, JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", ...body }));
+    return call(
+      "/validate/a.example.com",
+      JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", ...body }),
+    );
   }
 
   /** Sends a review five times, and returns the status codes. */
-  async function repeatReview(name: string, path?: string): Promise<string[]> {
-    const responses = await Promise.all([1, 2, 3, 4, 5].map(() => review(name, path)));
+  async function repeatReview(name: string): Promise<string[]> {
+    const responses = await Promise.all([1, 2, 3, 4, 5].map(() => review(name)));
     return [...new Set(responses.map((response) => response.slice(0, 3)))];
   }
 
@@ -110,7 +113,7 @@ describe("serve(options): the probes after a plugin's uncaught error", () => {
     await start(CARELESS_SETUP);
     await resetConnection();
     expect(await repeatReview("web")).to.deep.equal(["500"]);
-    expect(await repeatReview("hangs", "/validate/a.example.com?timeout=1s")).to.deep.equal(["500"]);
+    expect(await repeatReview("hangs")).to.deep.equal(["500"]);
     expect(await callProbes()).to.deep.equal([OK, OK]);
   });
 

@@ -146,7 +146,8 @@ describe("serve(options): Promise<Server | undefined>", () => {
 
   it("logs that it has run out of file descriptors", async () => {
     const after = 'const { openSync } = await import("node:fs"); try { for (;;) openSync("/dev/null"); } catch {}';
-    const server = await spawnServer({ after, maxOpenFiles: 256 });
+    // The watchdog's thread opens and closes files while it starts, which could leave a descriptor free.
+    const server = await spawnServer({ options: "watchdog: false", after, maxOpenFiles: 256 });
     await until("the error is logged", () => server.out().includes('"code":"EMFILE","msg":"out of file descriptors'));
   });
 

@@ -65,7 +65,8 @@ describe("server.close()", () => {
         },
         close: () => events.push(`${name} closed`),
       });
-    const server = await start([recordingPlugin("a"), recordingPlugin("b")]);
+    const shutdown = { gracePeriodSeconds: 0, drainSeconds: HOUR_IN_SECONDS };
+    const server = await start([recordingPlugin("a"), recordingPlugin("b")], { shutdown });
     const review = server.review(PATH, createReview());
     await entered.passed;
     const closed = server.server.close();

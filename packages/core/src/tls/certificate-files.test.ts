@@ -65,6 +65,8 @@ describe("watchCertificateFiles(files, options)", () => {
     it("loads new files after their folder was deleted", async () => {
       const files = await createPemFiles(await folder(), a);
       const { source, errors, untilServed } = await watch(files);
+      // Otherwise, the key could go first, and be the file that is reported.
+      await rm(files.cert);
       await rm(dirname(files.cert), { recursive: true });
       await until("the missing file is reported", () => errors.length > 0);
       expect(errors[0]).to.include(`${files.cert} cannot be read: ENOENT`);

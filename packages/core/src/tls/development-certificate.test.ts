@@ -5,7 +5,7 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises"
 import { join } from "node:path";
 import { mock } from "node:test";
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { afterEach, describe, it } from "mocha";
 import { catchError, createAuthority, temporaryFolders } from "../../test/test-authority.ts";
 import { expectServed, readPemFiles } from "../../test/tls-server.ts";
 import { verifyCertificate } from "./certificate.ts";
@@ -29,6 +29,7 @@ function readMatchingFiles({ certFile, keyFile, caFile }: DevelopmentCertificate
 
 describe("ensureDevelopmentCertificate(options)", () => {
   const temporaryFolder = temporaryFolders();
+  afterEach(() => mock.timers.reset());
   const newFolder = async () => join(await temporaryFolder(), ".gatewright", "tls");
   const read = (file: string) => readFile(file, "utf8");
   const write = async (folder: string, files: Readonly<Record<string, string>>) => {
@@ -199,6 +200,8 @@ describe("ensureDevelopmentCertificate(options)", () => {
     ["if the certificate and its key are damaged", ["tls.crt", "tls.key"]],
   ] as const) {
     it(`creates one certificate for five concurrent calls ${scenario}`, async () => {
+      // Stop the clock, so that a slow owner of the lock doesn't look like one that has crashed.
+      mock.timers.enable({ apis: ["Date"], now: Date.now() });
       const folder = await newFolder();
       if (damaged.length > 0) await ensureDevelopmentCertificate({ folder });
       await write(folder, Object.fromEntries(damaged.map((name) => [name, "damaged"])));
@@ -213,7 +216,9 @@ describe("ensureDevelopmentCertificate(options)", () => {
   it("removes the lock of a process that has crashed", async () => {
     const folder = await temporaryFolder();
     await mkdir(join(folder, "lock"));
-    await expectServed(await ensureDevelopmentCertificate({ folder }));
+    mock.timers.enable({ apis: ["Date"], now: Date.now() });
+    const ticking = setInterval(() => mock.timers.tick(1_000), 20).unref();
+    await expectServed(await ensureDevelopmentCertificate({ folder }).finally(() => clearInterval(ticking)));
     expect(await readdir(folder)).not.to.include("lock");
   });
 });

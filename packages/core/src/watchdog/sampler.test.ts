@@ -7,6 +7,9 @@ describe("the watchdog's sampler", () => {
     it(`doesn't announce a debugger if a stall ends with ${exit}`, () => {
       const source = `
         import { startSampler } from ${JSON.stringify(import.meta.resolve("./sampler.ts"))};
+        // Wait for the thread without a timeout, because a busy machine can delay it for any time.
+        const { wait } = Atomics;
+        Atomics.wait = (array, index, value) => wait(array, index, value);
         // V8 would hoist a plain variable out of the loop.
         const samples = new Int32Array(new SharedArrayBuffer(4));
         startSampler(() => () => void Atomics.add(samples, 0, 1), console.error).setEnabled(true);

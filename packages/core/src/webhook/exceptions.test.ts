@@ -1,5 +1,6 @@
+import { mock } from "node:test";
 import { expect } from "chai";
-import { describe, it } from "mocha";
+import { afterEach, beforeEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { type Handler, loadPlugins, plugin, podRequest, reviewWith } from "../../test/reviews.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
@@ -30,6 +31,10 @@ async function enforcementOf(
 }
 
 describe("a plugin exception", () => {
+  // Stop the clock, so that the date doesn't change during a test.
+  beforeEach(() => mock.timers.enable({ apis: ["Date"], now: Date.now() }));
+  afterEach(() => mock.timers.reset());
+
   it("allows requests that the plugin denies, and is listed in the outcome", async () => {
     const until = inDays(60);
     const exceptions = [{ namespace: "default", reason, until }];
