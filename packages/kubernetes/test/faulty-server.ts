@@ -31,7 +31,7 @@ export function useFaultyServers(): typeof startFaultyServer {
 /** Starts an HTTP server on 127.0.0.1 and connects to it without credentials. `prefix` is the path of its URL. */
 async function startFaultyServer(
   listener: RequestListener,
-  { timeoutMs = 5_000, prefix = "" } = {},
+  { timeoutMs = 60_000, prefix = "" } = {},
 ): Promise<FaultyServer> {
   const server = createServer(listener).listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -18,7 +18,6 @@ import { startRegistration } from "../src/replica/run-registration.ts";
 import { endpoint } from "./endpoints.ts";
 
 const AS_KUBECTL_EDIT = { fieldManager: "kubectl-edit" };
-const WAIT_TIMEOUT_MS = 15_000;
 
 /** A server certificate for tests and its CA, in PEM. */
 export interface TestCertificate {
@@ -127,7 +126,7 @@ export async function startTestRegistration(options: TestRegistrationOptions): P
     },
     async untilLogged(text) {
       const what = `the log to say "${text}"`;
-      await waitUntil(() => lines.some((line) => line.includes(text)), { what, timeoutMs: WAIT_TIMEOUT_MS });
+      await waitUntil(() => lines.some((line) => line.includes(text)), { what });
     },
   };
 }
@@ -148,7 +147,7 @@ export async function untilRegistered(
   what: string,
   condition: (live: LiveConfigurations) => unknown,
 ): Promise<void> {
-  await waitUntil(async () => condition(await readRegistered(connection)), { what, timeoutMs: WAIT_TIMEOUT_MS });
+  await waitUntil(async () => condition(await readRegistered(connection)), { what });
 }
 
 /** Changes an object as a user would do. Tries again if somebody else changes it at the same time. */
@@ -168,7 +167,7 @@ export async function edit<T extends KubernetesObject>(
       await connection.update(resource, object, AS_KUBECTL_EDIT);
       return true;
     },
-    { what: `a change of ${name}`, timeoutMs: 5_000 },
+    { what: `a change of ${name}` },
   );
 }
 

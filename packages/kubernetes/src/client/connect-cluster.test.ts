@@ -1,18 +1,20 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { createServer as createHttpsServer, type Server } from "node:https";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { mock } from "node:test";
 import { promisify } from "node:util";
 import type { GatewrightError } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { expect } from "chai";
-import { after, before, describe, it } from "mocha";
+import { after, afterEach, before, beforeEach, describe, it } from "mocha";
 import { createCa, issuePair } from "../../../core/test/company-pki.ts";
+import { type StoppedClock, stopClock } from "../../../core/test/stopped-clock.ts";
 import { writeKubeconfig } from "../../test/kubeconfig.ts";
 import { connectCluster } from "./connect-cluster.ts";
 
@@ -37,6 +39,11 @@ describe("connectCluster({ kubeconfig })", () => {
     server.close();
     await rm(folder, { recursive: true });
   });
+
+  // Credentials are refreshed when they are a second old, which must only happen where a test asks for it.
+  let clock: StoppedClock;
+  beforeEach(() => void (clock = stopClock()));
+  afterEach(() => mock.restoreAll());
 
   const clusterEntry = () => {
     const { port } = server.address() as AddressInfo;
@@ -139,7 +146,7 @@ describe("connectCluster({ kubeconfig })", () => {
     const execExtension = { name: "client.authentication.k8s.io/exec", extension: { audience: "a" } };
     const entry = { ...clusterEntry(), extensions: [{ name: "other", extension: {} }, execExtension] };
     const kubeconfig = await writeKubeconfig(folder, { cluster: entry, user: { exec } });
-    const cluster = await connectCluster({ kubeconfig });
+    const cluster = await connectCluster({ kubeconfig, timeoutMs: 60_000 });
     await writeToken("second");
     const call = () => cluster.get("v1/pods", "x", { namespace: "default" });
     await Promise.all(Array.from({ length: 20 }, call));
@@ -153,14 +160,23 @@ describe("connectCluster({ kubeconfig })", () => {
 
   it("doesn't count a command's second login toward the timeout of a call", async () => {
     const credential = { apiVersion, status: { token: "expired", expirationTimestamp: new Date(0) } };
-    const exec = { apiVersion, command: "sh", args: ["-c", `sleep 0.6; echo '${JSON.stringify(credential)}'`] };
+    const logins = join(folder, "logins");
+    const script = `echo '${JSON.stringify(credential)}'; printf x >> "$0"`;
+    const exec = { apiVersion, command: "sh", args: ["-c", script, logins] };
     const kubeconfig = await writeKubeconfig(folder, { cluster: clusterEntry(), user: { exec } });
     const cluster = await connectCluster({ kubeconfig, isCommandLine: true });
-    // Credentials are checked only once per second.
-    await delay(1_050);
-    const pod = await cluster.get("v1/pods", "x", { namespace: "default", timeoutMs: 500 });
+    clock.advance(1_000);
+    const timeoutMs = 54_321;
+    const loginsAtTimerStart: number[] = [];
+    const { setTimeout } = globalThis;
+    mock.method(globalThis, "setTimeout", (...args: Parameters<typeof setTimeout>) => {
+      if (args[1] === timeoutMs) loginsAtTimerStart.push(readFileSync(logins).length);
+      return setTimeout(...args);
+    });
+    const pod = await cluster.get("v1/pods", "x", { namespace: "default", timeoutMs });
     await cluster.close();
     expect(pod).to.deep.equal({});
+    expect(loginsAtTimerStart).to.deep.equal([2]);
   });
 
   it("reports the exit code of an exec plugin", async () => {

@@ -97,10 +97,10 @@ describe("a connection to a faulty API server", () => {
   });
 
   it("does not retry if Retry-After exceeds timeoutMs", async () => {
-    const late = (response: ServerResponse) => send(response, 429, "", { "retry-after": "6" });
+    const late = (response: ServerResponse) => send(response, 429, "", { "retry-after": "61" });
     const [methods, error] = await callWithOneFailure(late, "get");
     expect(methods).to.equal("GET");
-    expect(error).to.include({ status: 429, retryAfterSeconds: 6 });
+    expect(error).to.include({ status: 429, retryAfterSeconds: 61 });
   });
 
   it("reports the first line of an error page, and explains a 200 that is not JSON", async () => {

@@ -25,7 +25,7 @@ describe("lists and watches of padded objects", () => {
   const startFaultyServer = useFaultyServers();
   const serveList = (items: string[]) => {
     const page = Buffer.from(`{"kind":"DeploymentList","items":[${items.join()}]}`);
-    return startFaultyServer((_request, response) => response.end(page), { timeoutMs: 50_000 });
+    return startFaultyServer((_request, response) => response.end(page));
   };
 
   it("hold only one whole object of a page at a time", async () => {

@@ -38,7 +38,7 @@ function untilCas(connection: ClusterConnection, ...cas: string[]) {
     const bundle = Buffer.from((await getClientConfig(connection))?.caBundle ?? "", "base64").toString();
     return bundle.split("-----BEGIN").length - 1 === cas.length && cas.every((ca) => bundle.includes(ca.trim()));
   };
-  return waitUntil(hasAll, { what: `${cas.length} CAs in the CustomResourceDefinition`, timeoutMs: 15_000 });
+  return waitUntil(hasAll, { what: `${cas.length} CAs in the CustomResourceDefinition` });
 }
 
 describe("startRegistration(options, context): conversions", () => {

@@ -38,7 +38,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
 
   it("waits between two reverts", async () => {
     const connection = createInstalledCluster();
-    const server = await servers.start(connection);
+    const server = await servers.start(connection, { revertIntervalMs: 600_000 });
     await untilRegistered(connection, "the webhooks", isRegistered);
     const causeDrift = () =>
       editConfiguration(connection, ({ webhooks: [webhook] = [] }) => {
