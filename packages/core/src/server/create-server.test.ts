@@ -120,6 +120,32 @@ describe("createServer(options): Promise<Server>", () => {
     other.close();
   });
 
+  for (const ending of ["a block", "a block that throws", "a block that calls close()"]) {
+    it(`closes its plugins and listeners once with await using, after ${ending}`, async () => {
+      const events: string[] = [];
+      const testPlugin = plugin("one", { validate() {}, close: () => events.push("closed") });
+      const failure = new Error("failed");
+      const before = countListeners();
+      async function run(): Promise<void> {
+        await using server = await createServer({
+          webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
+          port: 0,
+          host: "127.0.0.1",
+          log: "silent",
+          tls: { development: { folder: await certificateFolder() } },
+          shutdown: { gracePeriodSeconds: 0 },
+        });
+        expect(countListeners()).to.equal(before + 1);
+        expect(events).to.be.empty;
+        if (ending === "a block that throws") throw failure;
+        if (ending === "a block that calls close()") await server.close();
+      }
+      expect(await run().catch((e: unknown) => e)).to.equal(ending === "a block that throws" ? failure : undefined);
+      expect(events).to.deep.equal(["closed"]);
+      await until("the listener is closed", () => countListeners() === before);
+    });
+  }
+
   it("closes the plugins if there is no certificate", async () => {
     const events: string[] = [];
     const testPlugin = plugin("one", { validate() {}, close: () => events.push("closed") });
