@@ -27,7 +27,6 @@ const LIBRARIES = {
   koa: "packages/core",
   zod: "packages/core",
   "@types/express": "packages/core",
-  "@types/koa": "packages/core",
   "lru-cache": "test/e2e",
   redis: "test/e2e",
   "@kubernetes/client-node": "test/e2e",

@@ -199,7 +199,7 @@ async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
   const text = await readBody(ctx.req, {
     limit: MAX_BODY_BYTES,
     encoding: "utf8",
-    length: ctx.request.length,
+    length: ctx.request.length ?? null,
   });
   try {
     const body: unknown = JSON.parse(text);

@@ -1,3 +1,4 @@
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Context } from "koa";
 import { BadRequestError } from "../errors.ts";
 import type { Buffers } from "../limits/buffers.ts";
@@ -14,6 +15,9 @@ const CHUNK_OVERHEAD_BYTES = 1_024;
 /** Matches `application/json`, with or without parameters such as `; charset=utf-8`. */
 const JSON_CONTENT_TYPE = /^application\/json\s*(?:;|$)/i;
 
+/** Koa's context without the types of HTTP/2, which our server doesn't speak. */
+export type HttpContext = { req: IncomingMessage; res: ServerResponse } & Context;
+
 /** A request body that waits in the buffers. */
 export interface BufferedBody {
   /** Undefined once the body has been dropped to make room for others, which can happen at any time. */
@@ -28,7 +32,7 @@ export interface BufferedBody {
  * - 415: the content type is not `application/json`, or the body is compressed
  * - 500: a middleware has already read the body, and has not kept its bytes
  */
-export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Promise<BufferedBody | undefined> {
+export function readBody(ctx: HttpContext, maxBytes: number, buffers: Buffers): Promise<BufferedBody | undefined> {
   const request = ctx.req;
   const { headers, socket } = request;
   if (!JSON_CONTENT_TYPE.test(headers["content-type"] ?? "")) {
@@ -69,7 +73,7 @@ export function countBytes(chunks: readonly Buffer[]): number {
 }
 
 /** Returns the body that the application has already read. A parsed body won't do: its large integers are rounded. */
-function getRawBody({ req, request }: Context): Buffer {
+function getRawBody({ req, request }: HttpContext): Buffer {
   // Google's Functions Framework and NestJS set `req.rawBody`, `express.raw()` sets `req.body`, and Koa's parsers set
   // `request.rawBody`.
   const { rawBody, body } = req as { rawBody?: unknown; body?: unknown };

@@ -1,7 +1,9 @@
 import { once } from "node:events";
 import { Agent } from "node:https";
+import cors from "@koa/cors";
 import { expect } from "chai";
 import type { Middleware } from "koa";
+import bodyParser from "koa-bodyparser";
 import { beforeEach, describe, it } from "mocha";
 import { createReview, plugin, podRequest } from "../../test/reviews.ts";
 import { type Call, type HttpResponse, post, readAll, useServers, WEBHOOK } from "../../test/servers.ts";
@@ -187,6 +189,13 @@ describe("createHttpHandler(options): HttpHandler", () => {
       const response = await call(PATH, review);
       expect(response.headers["x-seen"]).to.equal(`200 ${PATH} true`);
       expect(JSON.parse(response.body).response.warnings).to.deep.equal(["geändert"]);
+    });
+
+    it("runs libraries that were written for Koa 3", async () => {
+      const server = await start([allow], { middleware: [cors({ origin: "https://example.com" }), bodyParser()] });
+      const response = await server.call(PATH, { method: "POST", headers: JSON_TYPE, body: createReview() });
+      expect(response.headers).to.include({ "access-control-allow-origin": "https://example.com" });
+      expect(JSON.parse(response.body)).to.have.nested.property("response.allowed", true);
     });
 
     it("serializes a response once", async () => {

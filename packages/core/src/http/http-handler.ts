@@ -1,7 +1,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
-import Koa, { type Context, type Middleware } from "koa";
+import Koa, { type DefaultState, type Middleware, type Next } from "koa";
 import { createThrottledErrorLog } from "../logger.ts";
+import type { HttpContext } from "./body.ts";
 import { getRecordId, toPlainPath } from "./record-paths.ts";
 import { countRejection, type Route, RouteRunner, type RouteRunnerOptions } from "./route-runner.ts";
 
@@ -15,7 +16,7 @@ export interface HttpHandlerOptions extends RouteRunnerOptions {
   /** Returns the route for a path that had the ID of a record. @default the route of the plain path */
   getRecordedRoute?(plainPath: string, id: string): Route;
   /** Koa middleware that runs before every request. @default none */
-  middleware?: readonly Middleware[] | undefined;
+  middleware?: readonly ((ctx: never, next: Next) => unknown)[] | undefined;
   /** Returns why the server is not ready; empty if it is ready. */
   notReady(): Promise<string[]>;
   /** Returns the names of deadlocked plugins, which fail the liveness probe because only a restart can fix them. */
@@ -33,19 +34,19 @@ export interface HttpHandler {
    */
   readonly nodeHandler: NodeHandler;
   /**
-   * Handles admission requests and calls `next` for other paths. Earlier middleware can read and change `ctx.status`,
-   * the headers and `ctx.body` after `await next()`.
+   * Handles admission requests in Koa 3 or 4, and calls `next` for other paths. Earlier middleware can read and change
+   * `ctx.status`, the headers and `ctx.body` after `await next()`.
    */
-  readonly koaMiddleware: Middleware;
+  readonly koaMiddleware: (ctx: object, next: () => Promise<unknown>) => Promise<unknown>;
 }
 
 /** Creates the functions that handle HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const { routes, findFallback, getRecordedRoute, isDraining, sanityCheck, log, middleware = [] } = options;
   const runner = new RouteRunner(options);
-  const reviewRouter = new Router({ sensitive: true, strict: true });
+  const reviewRouter = new Router<DefaultState, HttpContext>({ sensitive: true, strict: true });
   const recordIds = new WeakMap<IncomingMessage, string>();
-  const findRecordedRoute = (ctx: Context): Route | undefined => {
+  const findRecordedRoute = (ctx: HttpContext): Route | undefined => {
     const id = recordIds.get(ctx.req);
     return id === undefined ? undefined : getRecordedRoute?.(ctx.path, id);
   };
@@ -54,15 +55,15 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
     const isConversion = route.kind === "conversion";
     reviewRouter.all(path, (ctx) => runner.run(ctx, isConversion ? route : (findRecordedRoute(ctx) ?? route)));
   }
-  const koaMiddleware = reviewRouter.routes() as Middleware;
+  const koaMiddleware = reviewRouter.routes() as HttpHandler["koaMiddleware"];
   const probeRouter = createProbeRouter(options);
   const logUnknownPath = createThrottledErrorLog(log, "warn");
-  const app = new Koa();
-  app.on("error", (error: Error & { expose?: boolean }, { req }: Context) => {
+  const app = new Koa<DefaultState, HttpContext>();
+  app.on("error", (error, ctx) => {
     // A review can also fail while Koa serializes its response.
     sanityCheck?.();
     // Don't log client errors and disconnects, which Koa also reports here.
-    if (error.expose !== true && error !== req.socket.errored) log.error({ err: error }, "internal error");
+    if (error.expose !== true && error !== ctx?.req.socket.errored) log.error({ err: error }, "internal error");
   });
   app.use(async ({ res }, next) => {
     try {
@@ -72,7 +73,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
       if (isDraining()) res.shouldKeepAlive = false;
     }
   });
-  for (const handler of middleware) app.use(handler);
+  for (const handler of middleware) app.use(handler as Middleware);
   app.use(koaMiddleware);
   app.use((ctx, next) => {
     const route = findRecordedRoute(ctx) ?? findFallback?.(ctx.path);

@@ -2,11 +2,12 @@ import { once } from "node:events";
 import { createServer, type RequestListener, type Server } from "node:http";
 
 import type { AddressInfo } from "node:net";
-import { text } from "node:stream/consumers";
 import { expect } from "chai";
 import express from "express";
 import fastify from "fastify";
 import Koa from "koa";
+import bodyParser from "koa-bodyparser";
+import Koa3 from "koa3";
 import { afterEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { createReview, plugin, podRequest } from "../../test/reviews.ts";
@@ -23,16 +24,24 @@ const deny = plugin("deny", { validate: (_request, context) => context.deny("no"
 /** Application with the webhooks and its own route `GET /hello`. */
 type Host = (webhooks: Webhooks) => Promise<RequestListener> | RequestListener;
 
-const hosts: Record<string, Host> = {
-  koa({ koaMiddleware }) {
-    const app = new Koa();
-    app.use(koaMiddleware);
+const KOA_VERSIONS = { "Koa 3": Koa3 as unknown as typeof Koa, "Koa 4": Koa };
+
+/** Returns a Koa application that runs `earlier` before the webhooks. */
+function inKoa(Application: typeof Koa, ...earlier: Koa.Middleware[]): Host {
+  return ({ koaMiddleware }) => {
+    const app = new Application();
+    for (const middleware of [...earlier, koaMiddleware]) app.use(middleware);
     app.use((ctx) => {
       if (ctx.path === "/hello") ctx.body = "hello";
     });
     const callback = app.callback();
     return (request, response) => void callback(request, response);
-  },
+  };
+}
+
+const hosts: Record<string, Host> = {
+  "Koa 3": inKoa(KOA_VERSIONS["Koa 3"]),
+  "Koa 4": inKoa(KOA_VERSIONS["Koa 4"]),
   express({ nodeHandler }) {
     const app = express();
     app.use(nodeHandler);
@@ -169,6 +178,27 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     expect(events).to.deep.equal([PATH, "stopped", "plugin closed"]);
   });
 
+  for (const ending of ["a block", "a block that throws", "a block that calls close()"]) {
+    it(`closes everything once with await using, after ${ending}`, async () => {
+      const events: string[] = [];
+      const testPlugin = plugin("one", { validate() {}, close: () => events.push("plugin closed") });
+      const failure = new Error("failed");
+      async function run(): Promise<void> {
+        await using webhooks = await createWebhooks({
+          webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
+          log: "silent",
+          metrics: { port: 0, host: "127.0.0.1" },
+          onStart: async () => async () => void events.push("stopped"),
+        });
+        expect(events).to.be.empty;
+        if (ending === "a block that throws") throw failure;
+        if (ending === "a block that calls close()") await webhooks.close();
+      }
+      expect(await run().catch((e: unknown) => e)).to.equal(ending === "a block that throws" ? failure : undefined);
+      expect(events).to.deep.equal(["stopped", "plugin closed"]);
+    });
+  }
+
   it("responds below the path where Express mounts the webhooks", async () => {
     const { nodeHandler } = await open();
     const { url } = await listen(express().use("/admission", nodeHandler));
@@ -184,20 +214,20 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     expect((await fetch(`${url}/nowhere`)).status).to.equal(404);
   });
 
-  it("lets the middleware of a Koa application change the response, and leaves other contexts alone", async () => {
-    const app = new Koa();
-    app.use(async (ctx, next) => {
-      await next();
-      ctx.body = { status: ctx.status, seen: ctx.body, params: ctx["params"] };
-      ctx.status = 202;
+  for (const [name, Application] of Object.entries(KOA_VERSIONS)) {
+    it(`lets the middleware of a ${name} application change the response, and leaves other contexts alone`, async () => {
+      const host = inKoa(Application, async (ctx, next) => {
+        await next();
+        ctx.body = { status: ctx.status, seen: ctx.body, params: Reflect.get(ctx, "params") };
+        ctx.status = 202;
+      });
+      const { url } = await listen(await host(await open()));
+      const { status, body } = await send(url + PATH);
+      expect(status).to.equal(202);
+      expect(JSON.parse(body)).to.nested.include({ status: 200, "seen.response.allowed": false });
+      expect((await send(`${url}/validate/email`)).body).to.equal('{"status":404}');
     });
-    const callback = app.use((await open()).koaMiddleware).callback();
-    const { url } = await listen((request, response) => void callback(request, response));
-    const { status, body } = await send(url + PATH);
-    expect(status).to.equal(202);
-    expect(JSON.parse(body)).to.nested.include({ status: 200, "seen.response.allowed": false });
-    expect((await send(`${url}/validate/email`)).body).to.equal('{"status":404}');
-  });
+  }
 
   const readers: Record<string, Host> = {
     "req.rawBody": ({ nodeHandler }) => {
@@ -207,14 +237,8 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
       return express().use(parser, nodeHandler);
     },
     "req.body": ({ nodeHandler }) => express().use(express.raw({ type: "*/*" }), nodeHandler),
-    "ctx.request.rawBody": ({ koaMiddleware }) => {
-      const app = new Koa().use(async (ctx, next) => {
-        Object.assign(ctx.request, { rawBody: await text(ctx.req) });
-        await next();
-      });
-      const callback = app.use(koaMiddleware).callback();
-      return (request, response) => void callback(request, response);
-    },
+    "ctx.request.rawBody of Koa 3": inKoa(KOA_VERSIONS["Koa 3"], bodyParser()),
+    "ctx.request.rawBody of Koa 4": inKoa(KOA_VERSIONS["Koa 4"], bodyParser()),
   };
   for (const [name, host] of Object.entries(readers)) {
     it(`takes the body from ${name} if the application has read it`, async () => {

@@ -131,7 +131,7 @@ async function listen(
   secretPath: string,
 ): Promise<Server> {
   const app = new Koa();
-  for (const handler of [...middleware, webhooks.koaMiddleware]) app.use(handler);
+  for (const handler of [...middleware, webhooks.koaMiddleware]) app.use(handler as Koa.Middleware);
   const handle = app.callback();
   const server = createServer((request, response) => {
     const { url = "" } = request;
