@@ -5,7 +5,6 @@ import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createWorkloadRequest, podRequest } from "../../test/reviews.ts";
 import { type StoppedClock, stopClock } from "../../test/stopped-clock.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { definePlugin, type ReviewContext } from "../plugin/define-plugin.ts";
 import type { PluginEntry, WebhookOptions } from "../webhook/options.ts";
@@ -79,25 +78,30 @@ async function advanceClockUntil<T>(promise: Promise<T>): Promise<T> {
   }
 }
 
-/** Returns the API server's decision. No mutator changes the object, so the order of the calls doesn't matter. */
-async function isAdmitted(cases: readonly WebhookCase[], request: AdmissionRequest): Promise<boolean> {
+/**
+ * Returns whether the API server admits a Pod, and whether it admits a Deployment. No mutator changes the object, so the
+ * order of the calls doesn't matter.
+ */
+async function getDecisions(cases: readonly WebhookCase[]): Promise<boolean[]> {
   const webhooks: Record<string, WebhookOptions> = {};
   for (const [index, webhook] of cases.entries()) {
     const plugins = webhook.plugins.map((plugin, position) => toPluginEntry(plugin, `p${index}-${position}`));
     webhooks[`w${index}.example.com`] = { ...webhook, plugins };
   }
   const pipeline = await createPipeline({ webhooks });
-  const decisions = [...pipeline.reviewers.values()].map(async ({ endpoint, review }) => {
-    const { kind } = await review(request, { timeoutMs: TIMEOUT_MS });
-    return kind === "allow" || (kind === "error" && endpoint.failurePolicy === "Ignore");
+  const decisions = [podRequest(), createWorkloadRequest("Deployment")].map(async (request) => {
+    const calls = [...pipeline.reviewers.values()].map(async ({ endpoint, review }) => {
+      const { kind } = await review(request, { timeoutMs: TIMEOUT_MS });
+      return kind === "allow" || (kind === "error" && endpoint.failurePolicy === "Ignore");
+    });
+    return (await Promise.all(calls)).every(Boolean);
   });
   const results = await advanceClockUntil(Promise.all(decisions));
   await pipeline.close();
-  return results.every(Boolean);
+  return results;
 }
 
 describe("a failing plugin", () => {
-  const deployment = createWorkloadRequest("Deployment");
   beforeEach(() => {
     mock.timers.enable({ apis: ["setTimeout"] });
     clock = stopClock();
@@ -111,9 +115,7 @@ describe("a failing plugin", () => {
         ...webhook,
         plugins: (webhook.plugins as PluginCase[]).toSpliced(position, 0, plugin),
       }));
-      for (const request of [podRequest(), deployment]) {
-        expect(await isAdmitted(withPlugin, request)).to.equal(await isAdmitted(webhooks, request));
-      }
+      expect(await getDecisions(withPlugin)).to.deep.equal(await getDecisions(webhooks));
     });
     // Few random cases have a slow Pod validator that decides, next to a hanging plugin for Deployments.
     const slow = { phase: "validate", resource: PODS, handler: "allowsSlowly", enforcement: "enforce" } as const;
@@ -138,9 +140,8 @@ describe("a failing plugin", () => {
         podTemplates: "off",
         plugins: [{ phase: "mutate", resource: PODS, handler, enforcement: "enforce" }],
       });
-      for (const request of [podRequest(), deployment]) {
-        if (await isAdmitted(webhooks, request)) expect(await isAdmitted(withMutator, request)).to.equal(true);
-      }
+      const [before, after] = [await getDecisions(webhooks), await getDecisions(withMutator)];
+      for (const [index, wasAdmitted] of before.entries()) if (wasAdmitted) expect(after[index]).to.equal(true);
     });
     await fc.assert(property, { numRuns: 200 });
   });
