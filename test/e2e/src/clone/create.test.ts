@@ -23,7 +23,7 @@ describe("a project with vendored packages", () => {
     return promisify(execFile)(process.execPath, [`scripts/${name}.ts`, ...args], { env });
   }
 
-  /** Runs a command with the machine's Node. A request for a package in our scope fails. */
+  /** Runs a command without the clone's tools. A request for a package in our scope fails. */
   async function sh(folder: string, command: string): Promise<string> {
     // npm sets INIT_CWD to the folder of the whole test run.
     const { NODE_PATH: _, INIT_CWD: __, PATH = "", ...inherited } = process.env;

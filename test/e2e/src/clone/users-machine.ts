@@ -39,6 +39,8 @@ export class UsersMachine {
 
   constructor() {
     writeFiles(this.repository, { ".npmrc": `@gatewright:registry=${DEAD_REGISTRY}\n` });
+    fs.mkdirSync(join(this.home, "node"));
+    fs.symlinkSync(process.execPath, join(this.home, "node/node"));
     // Drop what a user's shell wouldn't have. NODE_PATH and the clone's PATH entries expose the clone's packages and
     // tools, INIT_CWD and npm_* come from the npm script that runs the tests, and CI freezes lockfiles. So does
     // GITHUB_ACTIONS in Yarn 4.
@@ -46,7 +48,7 @@ export class UsersMachine {
     const systemPath = PATH.split(delimiter).filter((entry) => !entry.startsWith(CLONE_ROOT));
     this.env = {
       ...Object.fromEntries(Object.entries(inherited).filter(([name]) => !/^(?:npm|GITHUB)_/.test(name))),
-      PATH: [join(this.home, "bin"), ...systemPath].join(delimiter),
+      PATH: [join(this.home, "bin"), join(this.home, "node"), ...systemPath].join(delimiter),
       // `npm install --global` then writes to `bin` in the temporary directory.
       NPM_CONFIG_PREFIX: this.home,
       NPM_CONFIG_PREFER_OFFLINE: "true",
