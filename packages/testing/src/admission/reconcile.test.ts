@@ -159,6 +159,8 @@ describe("reconcile(plugin) for a plugin that reads the clock", () => {
     "Date()": () => Date(),
     "Temporal.Now.instant()": () => Temporal.Now.instant().toString({ smallestUnit: "second" }),
     "Temporal.Now.zonedDateTimeISO()": () => Temporal.Now.zonedDateTimeISO("UTC").toString({ smallestUnit: "second" }),
+    "Temporal.Now.plainDateTimeISO()": () => Temporal.Now.plainDateTimeISO().toString({ smallestUnit: "second" }),
+    "Temporal.Now.plainTimeISO()": () => Temporal.Now.plainTimeISO().toString({ smallestUnit: "second" }),
   };
   for (const [what, getTime] of Object.entries(clocks)) {
     it(`rejects a write of ${what} in each call, even under fake timers`, async () => {
@@ -172,6 +174,18 @@ describe("reconcile(plugin) for a plugin that reads the clock", () => {
       }
     });
   }
+
+  it("rejects a write of the time even if the next second begins before the check", async () => {
+    freezeClock();
+    let convergedCount = 0;
+    const ifDifferent = annotating(({ time }) => {
+      if (time !== inSeconds()) return { time: inSeconds() };
+      // The cluster has two namespaces.
+      if (++convergedCount === 2) mock.timers.tick(1_000);
+      return undefined;
+    });
+    expect(await getError(reconcile(ifDifferent))).to.include("writes the current time");
+  });
 
   it("rejects a write of the time to another object only if that triggers the same call again", async () => {
     freezeClock();

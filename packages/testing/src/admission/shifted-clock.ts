@@ -2,17 +2,32 @@ import { AsyncLocalStorage } from "node:async_hooks";
 
 /** The time that the code in `withClock` sees. */
 export interface ShiftedClock {
-  readonly offsetMs: number;
-  /** Becomes true when the code reads the current time. */
-  wasRead: boolean;
+  /** The time that the first read returns, in milliseconds since the epoch. @default the current time */
+  readonly startsAt?: number;
+  /** The difference from the normal clock. The first read sets it. */
+  offsetMs?: number;
+  /** The time that the latest read has returned. */
+  lastRead?: number;
 }
 
-/** The methods of `Temporal.Now` that return a time of day. */
-const TEMPORAL_CLOCKS = ["instant", "zonedDateTimeISO", "plainDateTimeISO", "plainTimeISO"];
-
-interface TemporalTime {
-  add(duration: { milliseconds: number }): TemporalTime;
+interface Instant {
+  readonly epochMilliseconds: number;
+  add(duration: { milliseconds: number }): Instant;
+  toZonedDateTimeISO(timeZone: unknown): { toPlainDateTime(): unknown; toPlainTime(): unknown };
 }
+
+interface TemporalNow {
+  instant(): Instant;
+  timeZoneId(): string;
+}
+
+/** The methods of `Temporal.Now` that return a time of day, each with its result for an instant. */
+const TEMPORAL_CLOCKS: Record<string, (instant: Instant, timeZone: unknown) => unknown> = {
+  instant: (instant) => instant,
+  zonedDateTimeISO: (instant, timeZone) => instant.toZonedDateTimeISO(timeZone),
+  plainDateTimeISO: (instant, timeZone) => instant.toZonedDateTimeISO(timeZone).toPlainDateTime(),
+  plainTimeISO: (instant, timeZone) => instant.toZonedDateTimeISO(timeZone).toPlainTime(),
+};
 
 const currentClock = new AsyncLocalStorage<ShiftedClock | undefined>();
 const restorers: (() => void)[] = [];
@@ -37,19 +52,25 @@ export async function interceptClocks(code: () => Promise<void>): Promise<void> 
 /** Wraps the current functions, which may be a test's fake timers. */
 function install(): void {
   const OriginalDate = Date;
-  intercept(Date, "now", { apply: (now) => (now.call(OriginalDate) as number) + readOffset() });
-  const getArguments = (args: unknown[]) => (args.length === 0 && readOffset() !== 0 ? [OriginalDate.now()] : args);
+  intercept(Date, "now", { apply: (now) => readClock(now.call(OriginalDate) as number) });
+  const getArguments = (args: unknown[]) => (args.length === 0 && hasClock() ? [OriginalDate.now()] : args);
   intercept(globalThis, "Date", {
     construct: (target, args, newTarget) => Reflect.construct(target, getArguments(args), newTarget) as Date,
     apply: () => String(Reflect.construct(OriginalDate, getArguments([]))),
   });
   // Some libraries recognize a date by its constructor.
   if (Date.prototype.constructor === OriginalDate) replace(Date.prototype, "constructor", Date);
-  const { Temporal } = globalThis as { Temporal?: { Now: object } };
+  const { Temporal } = globalThis as { Temporal?: { Now: TemporalNow } };
   if (Temporal === undefined) return;
-  for (const key of TEMPORAL_CLOCKS) {
+  const getInstant = Temporal.Now.instant.bind(Temporal.Now);
+  for (const [key, convert] of Object.entries(TEMPORAL_CLOCKS)) {
     intercept(Temporal.Now, key, {
-      apply: (now, self, args) => (now.apply(self, args) as TemporalTime).add({ milliseconds: readOffset() }),
+      apply(now, self, args) {
+        if (!hasClock()) return now.apply(self, args);
+        const instant = getInstant();
+        const milliseconds = readClock(instant.epochMilliseconds) - instant.epochMilliseconds;
+        return convert(instant.add({ milliseconds }), args[0] ?? Temporal.Now.timeZoneId());
+      },
     });
   }
 }
@@ -67,9 +88,15 @@ function replace(owner: object, key: string, replacement: unknown): void {
   });
 }
 
-function readOffset(): number {
+function hasClock(): boolean {
+  return currentClock.getStore() !== undefined;
+}
+
+/** Returns the time that the calling code sees. */
+function readClock(normalTime: number): number {
   const clock = currentClock.getStore();
-  if (clock === undefined) return 0;
-  clock.wasRead = true;
-  return clock.offsetMs;
+  if (clock === undefined) return normalTime;
+  clock.offsetMs ??= (clock.startsAt ?? normalTime) - normalTime;
+  clock.lastRead = normalTime + clock.offsetMs;
+  return clock.lastRead;
 }

@@ -1,5 +1,5 @@
 import { definePlugin, type KubernetesObject, type Plugin } from "@gatewright/core";
-import { withClock } from "./shifted-clock.ts";
+import { type ShiftedClock, withClock } from "./shifted-clock.ts";
 
 type Hook = NonNullable<Plugin["definition"]["reconcile"]>;
 type Request = Parameters<Hook["handle"]>[0];
@@ -8,6 +8,11 @@ type Context = Parameters<Hook["handle"]>[1];
 interface Write {
   readonly resource: string;
   readonly object: KubernetesObject;
+}
+
+interface TimedWrite extends Write {
+  /** The last time that the handler had read before the write. */
+  readonly time: number;
 }
 
 /**
@@ -26,8 +31,8 @@ export class TimestampMonitor {
   /** The instrumented plugin, to run in `interceptClocks` instead of the original. */
   readonly plugin: Plugin;
   readonly #hook: Hook;
-  /** The writes of calls that have read the clock, by the key of the reconciled object. */
-  readonly #writes = new Map<string, Write[]>();
+  /** The writes that followed a read of the clock, by the key of the reconciled object. */
+  readonly #writes = new Map<string, TimedWrite[]>();
   #isProbing = false;
 
   constructor(plugin: Plugin, hook: Hook) {
@@ -53,25 +58,25 @@ export class TimestampMonitor {
   }
 
   async #observe(request: Request, context: Context) {
-    const clock = { offsetMs: 0, wasRead: false };
-    const writes: Write[] = [];
+    const clock: ShiftedClock = {};
+    const writes: TimedWrite[] = [];
     const observed = wrapWrites(context, (write, send) => {
-      if (write !== undefined) writes.push(write);
+      if (write !== undefined && clock.lastRead !== undefined) writes.push({ ...write, time: clock.lastRead });
       // A fake cluster reads the clock too.
       return withClock(undefined, send);
     });
     const result = await withClock(clock, () => this.#hook.handle(request, observed));
     const key = formatKey(request);
-    if (clock.wasRead && writes.length > 0) this.#writes.set(key, [...(this.#writes.get(key) ?? []), ...writes]);
+    if (writes.length > 0) this.#writes.set(key, [...(this.#writes.get(key) ?? []), ...writes]);
     return result;
   }
 
   async #probe(request: Request, context: Context): Promise<void> {
     const key = formatKey(request);
     const writes = new Map(this.#writes.get(key)?.map((write) => [formatTarget(write), write]));
-    for (const [target, write] of writes) {
+    for (const write of writes.values()) {
       if (!(await this.#triggers(write, request, context))) continue;
-      if (!(await this.#followsClock(target, request, context))) continue;
+      if (!(await this.#followsClock(write, request, context))) continue;
       throw new Error(
         `plugin "${this.plugin.name}" writes the current time to ${write.resource} ${write.object.metadata?.name} ` +
           `in each call for ${key}, so its own writes keep triggering it: ` +
@@ -94,7 +99,10 @@ export class TimestampMonitor {
     return object !== undefined && [getKeys({ name, namespace, object })].flat().some(isRequested);
   }
 
-  async #followsClock(target: string, request: Request, context: Context): Promise<boolean> {
+  async #followsClock(lastWrite: TimedWrite, request: Request, context: Context): Promise<boolean> {
+    const target = formatTarget(lastWrite);
+    // Count from the write instead of from now, or a step back could land on the stored time, which needs no write.
+    const second = Math.floor(lastWrite.time / 1_000) * 1_000;
     const seen = new Set<string>();
     for (const offsetMs of OFFSETS_MS) {
       const objects: KubernetesObject[] = [];
@@ -103,7 +111,7 @@ export class TimestampMonitor {
         return write?.object;
       });
       try {
-        await withClock({ offsetMs, wasRead: false }, () => this.#hook.handle(request, withoutWrites));
+        await withClock({ startsAt: second + offsetMs }, () => this.#hook.handle(request, withoutWrites));
       } catch {
         // The handler may depend on a write that wasn't sent, so only compare what it has written until then.
       }
