@@ -12,7 +12,7 @@ export interface SetupResources {
   /** Runs `setup`, and records the resources that it opens, including asynchronously. */
   record<T>(setup: () => T): T;
   /**
-   * Waits until all of them are closed, but at most `GRACE_PERIOD_MS`. Then stops recording.
+   * Waits until all of them are closed, or the grace period is over. Then stops recording.
    *
    * @returns the resources that are still open, such as `Timeout (plugins/team.ts:12:5)`
    */
@@ -41,8 +41,7 @@ export function trackSetup(): SetupResources {
     },
     async finish() {
       const listReferenced = () => [...opened.values()].filter(({ resource }) => resource.hasRef());
-      const deadline = performance.now() + GRACE_PERIOD_MS;
-      while (listReferenced().length > 0 && performance.now() < deadline) await setTimeout(POLL_INTERVAL_MS);
+      await pollWhile(() => listReferenced().length > 0);
       hook.disable();
       return listReferenced().map(({ origin }) => describeError(origin));
     },
@@ -50,8 +49,7 @@ export function trackSetup(): SetupResources {
 }
 
 /**
- * Waits for unawaited promises, so that their errors are recorded. The limit is a number of polls instead of a
- * deadline, so a busy machine gets longer than `GRACE_PERIOD_MS`.
+ * Waits for unawaited promises, so that their errors are recorded.
  *
  * @param baseline - the result of `listActiveResources` before the plugin ran
  * @param isErrorExpected - returns true while the result is wrong and no error has explained it yet
@@ -61,8 +59,12 @@ export async function waitForLateWork(baseline: readonly string[], isErrorExpect
   await setImmediate();
   await setImmediate();
   // The count alone isn't reliable, because an unrelated resource can close meanwhile, so also ask `isErrorExpected`.
-  const isWorking = () => listActiveResources().length > baseline.length || isErrorExpected();
-  for (let count = 0; count < MAX_POLLS && isWorking(); count++) await setTimeout(POLL_INTERVAL_MS);
+  await pollWhile(() => listActiveResources().length > baseline.length || isErrorExpected());
+}
+
+/** The limit is a number of polls instead of a deadline, so a busy machine gets longer than `GRACE_PERIOD_MS`. */
+async function pollWhile(condition: () => boolean): Promise<void> {
+  for (let count = 0; count < MAX_POLLS && condition(); count++) await setTimeout(POLL_INTERVAL_MS);
 }
 
 /** Returns the types of all timers, sockets and other resources that keep the process running. */

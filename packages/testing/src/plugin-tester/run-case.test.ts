@@ -286,6 +286,21 @@ describe("PluginTester.run(plugin, suite)", () => {
       .and.match(/TCPSERVERWRAP \(\S+run-case\.test\.ts:\d+:\d+\)/);
   });
 
+  it("accepts a timer that ends soon after close(), even if the process stalls meanwhile", async () => {
+    let interval: NodeJS.Timeout | undefined;
+    const stall = () => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 510);
+      setTimeout(() => clearInterval(interval), 20);
+    };
+    const closing = definePlugin({
+      name: "closing",
+      setup: () => void (interval = setInterval(() => {}, 60_000)),
+      close: () => void setTimeout(stall, 1),
+      validate: { on: pods, handle() {} },
+    });
+    expect(await runCase(closing, { list: "allows", request: creates(pod("a"), { dryRun: true }) })).to.deep.equal([]);
+  });
+
   it("reports an error thrown by close()", async () => {
     const close = () => Promise.reject(new Error("closed badly"));
     const closing = definePlugin({ name: "closing", close, validate: { on: pods, handle() {} } });
