@@ -70,7 +70,7 @@ describe("examples/server/README.md, with a real API server", () => {
     expect(unregister?.command).to.include("kubectl delete");
     const registered = await shell(register?.command ?? "");
     expect(registered.match(/ created$/gm)).to.have.length(2);
-    // The tenancy plugin trusts no owner of the second in which the webhooks were created.
+    // The API server loads new webhook configurations with a delay.
     await delay(1_000);
     for (const { command, shown } of examples) {
       const seen = await shell(command);

@@ -4,8 +4,8 @@ import { startDemo } from "./demo/demo.ts";
 import { getServerOptions } from "./demo/server-options.ts";
 
 const demo = await startDemo();
-const { options, inspectorUrl } = await getServerOptions(demo);
+const { options, getInspectorUrl } = getServerOptions(demo);
 const server = await serve(options);
 // `serve` has reported why it couldn't start, and has set the exit code.
 if (server === undefined) process.exit();
-await demo.show(server, inspectorUrl);
+await demo.show(server, getInspectorUrl());

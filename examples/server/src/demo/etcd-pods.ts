@@ -83,8 +83,11 @@ export async function startEtcdPods(plane: ControlPlane, binary: string): Promis
         `--listen-peer-urls=${peerUrl}`,
         `--initial-advertise-peer-urls=${peerUrl}`,
         `--initial-cluster=${initialCluster}`,
+        // With the default of 1 s, a busy machine can elect another leader in the middle of the tour.
+        "--election-timeout=5000",
       ],
-      env: {},
+      // The data is temporary, and a slow fsync would delay the heartbeats.
+      env: { ETCD_UNSAFE_NO_FSYNC: "true" },
       cwd: plane.dir,
       logFile: join(plane.dir, "logs", `${name}.log`),
       guard,

@@ -3,7 +3,6 @@ import { withInspector } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/server";
 import { defineWebhooks } from "../webhooks.ts";
 import type { Demo } from "./demo.ts";
-import { probePort } from "./ports.ts";
 
 const quotaRules = [
   { match: { names: ["team-*"] }, quota: { configmaps: 1, pods: 10 } },
@@ -11,8 +10,14 @@ const quotaRules = [
   { quota: { configmaps: 100, pods: 500 } },
 ];
 
+interface DemoOptions {
+  readonly options: ServerOptions;
+  /** Returns the URL once the server has started. */
+  readonly getInspectorUrl: () => string;
+}
+
 /** Combines the example's webhooks with settings that only suit a laptop. */
-export async function getServerOptions(demo: Demo): Promise<{ options: ServerOptions; inspectorUrl: string }> {
+export function getServerOptions(demo: Demo): DemoOptions {
   const webhooks = defineWebhooks({ quotaRules, etcd: demo.etcd });
   const options: ServerOptions = {
     // Only run-as-nonroot works without a cluster.
@@ -29,6 +34,19 @@ export async function getServerOptions(demo: Demo): Promise<{ options: ServerOpt
   // Keep the plugins' own objects beside the Leases, instead of in the namespace of the user's context.
   if (cluster) options.cluster = async () => ({ ...(await connectCluster(cluster)), ...leaderElection });
   if (leaderElection) options.leaderElection = leaderElection;
-  const port = await probePort(0);
-  return { options: withInspector(options, port), inspectorUrl: `http://127.0.0.1:${String(port)}` };
+  return addInspector(options);
+}
+
+/** Adds an inspector on port 0, and reads its port from the line that it logs at startup. */
+function addInspector(serverOptions: ServerOptions): DemoOptions {
+  const options = withInspector(serverOptions, 0);
+  const { onStart } = options;
+  let inspectorPort: unknown;
+  const info = (fields: object | string) => {
+    if (typeof fields === "object" && "inspectorPort" in fields) ({ inspectorPort } = fields);
+  };
+  if (onStart) {
+    options.onStart = (started) => onStart({ ...started, log: Object.assign(started.log.child({}), { info }) });
+  }
+  return { options, getInspectorUrl: () => `http://127.0.0.1:${String(inspectorPort)}` };
 }

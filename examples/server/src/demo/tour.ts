@@ -47,6 +47,7 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   const root = { spec: { securityContext: { runAsNonRoot: true, runAsUser: 0 } } };
   await show(`run root --image=nginx:1.29 --overrides=${JSON.stringify(root)}`);
 
+  await waitUntil(() => canCreateNamespaces(plane, "alice"), { what: "the permissions of alice", timeoutMs: 120_000 });
   beginSection("namespace-tenancy");
   await show("create namespace team-a --as=alice");
   await show("create configmap mine --namespace=team-a --as=bob");
@@ -71,6 +72,13 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   const transferUrl = `${leader.clientUrl}/v3/maintenance/transfer-leadership`;
   const transfer = `curl ${transferUrl} -d '{"targetID":"${nextLeader.id}"}'`;
   console.log(`\nWithout etcdctl, this command makes ${nextLeader.name} the leader:\n  ${transfer}`);
+}
+
+/** Asks the API server's authorizer, whose cache lags behind a new role or binding. */
+async function canCreateNamespaces(plane: ControlPlane, user: string): Promise<boolean> {
+  const body = { spec: { user, resourceAttributes: { verb: "create", resource: "namespaces" } } };
+  const response = await plane.request("/apis/authorization.k8s.io/v1/subjectaccessreviews", { body });
+  return (response.body as { status: { allowed: boolean } }).status.allowed;
 }
 
 /** Returns whether the quota of a new namespace exists, and has counted the ConfigMap that each namespace gets. */
