@@ -7,9 +7,11 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { altNames, basicConstraints, build, commonName } from "../../core/test/build-certificate.ts";
+import { ignoreCallDeadlines } from "../test/call-deadlines.ts";
 import { withMembers } from "./etcd.ts";
 
 describe("withMembers(config, deadline, use), with TLS to an IP address", () => {
+  ignoreCallDeadlines();
   const createCa = () => build({ subject: commonName("CA"), extensions: [basicConstraints(true)] });
   const ca = createCa();
   let dir: string;

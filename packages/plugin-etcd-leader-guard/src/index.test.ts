@@ -4,6 +4,7 @@ import { admit, createFakeCluster, createPipeline, deletes, evicts, PluginTester
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../core/test/log-recorder.ts";
+import { ignoreCallDeadlines } from "../test/call-deadlines.ts";
 import { type ClusterInput, createPod, createStatefulPod } from "../test/guarded-etcd.ts";
 import { type StubbedEtcd, stubEtcd } from "../test/stub-etcd.ts";
 import guard from "./index.ts";
@@ -35,124 +36,130 @@ const deletionTimestamp = "2026-01-02T03:04:05Z";
 const unreachable =
   /^etcd cluster "main": pod etcd-\d+ may be needed, because no member is serving reads\. Pod etcd-0 is not responding \(.*ECONNREFUSED 127\.0\.0\.1:1\)\. .*To delete it anyway, which can stop etcd: kubectl annotate pod etcd-\d+ --namespace etcd 'etcd-leader-guard/;
 
-PluginTester.run("etcd-leader-guard when etcd is unreachable", guard, {
-  cluster: () => createFakeCluster({ objects: [...namespaces, ...pods] }),
-  allows: [
-    {
-      name: "a Pod of another application",
-      request: deletes(createPod("etcd-backup-7d9f8b6c5-x2x4z")),
-      config,
-    },
-    {
-      name: "a Pod in another namespace",
-      request: deletes(createPod("etcd-0", { namespace: "shop" })),
-      config,
-    },
-    {
-      name: "the kubelet's DELETE at the end of a Pod's deletion",
-      request: deletes(createPod("etcd-0", { deletionTimestamp })),
-      config,
-    },
-    {
-      name: "a deletion by the namespace controller",
-      request: deletes(createPod("etcd-0"), { serviceAccount: "kube-system:namespace-controller" }),
-      config,
-    },
-    {
-      name: "a deletion by the Pod garbage collector, after the removal of the node",
-      request: deletes(createPod("etcd-0"), {
-        serviceAccount: "kube-system:pod-garbage-collector",
-      }),
-      config,
-    },
-    { name: "the eviction of a Pod that no longer exists", request: evicts(createPod("etcd-4")), config },
-    {
-      name: "the eviction of a Pod with the break-glass annotation",
-      request: evicts(createPod("etcd-2")),
-      config,
-      warnings: ['etcd-leader-guard did not check etcd cluster "main": its disk is broken'],
-      auditAnnotations: { "break-glass": "its disk is broken" },
-    },
-    {
-      name: "a deletion by a user of a group in breakGlass",
-      request: deletes(createPod("etcd-0"), { groups: ["admins"] }),
-      config,
-      warnings: ['etcd-leader-guard did not check etcd cluster "main": group admins'],
-      auditAnnotations: { "break-glass": "group admins" },
-    },
-  ],
-  denies: [
-    {
-      name: "the deletion of a member's Pod",
-      request: deletes(createPod("etcd-0")),
-      config,
-      message: unreachable,
-    },
-    {
-      name: "the deletion of a member's Pod by a deletecollection",
-      request: deletes(createPod("etcd-0"), { name: "" }),
-      config,
-      message: unreachable,
-    },
-    {
-      name: "the eviction of a member's Pod",
-      request: evicts(createPod("etcd-0")),
-      config,
-      message: unreachable,
-      code: 429,
-      reason: "TooManyRequests",
-    },
-    {
-      name: "the deletion of a Pod whose break-glass annotation is false",
-      request: deletes(podWithBreakGlassOff),
-      config,
-      message: unreachable,
-    },
-    ...["no", "0", "FALSE", ""].map((value) => ({
-      name: `the deletion of a Pod whose break-glass annotation is "${value}"`,
-      request: deletes(createPod("etcd-0", { annotations: { "etcd-leader-guard.gatewright.dev/break-glass": value } })),
-      config,
-      message: unreachable,
-    })),
-    ...["generic-garbage-collector", "statefulset-controller"].map((controller) => ({
-      name: `a deletion by the ${controller}`,
-      request: deletes(createPod("etcd-0"), { serviceAccount: `kube-system:${controller}` }),
-      config,
-      message: unreachable,
-    })),
-    {
-      name: "the Pod of a new member that is not in the configuration",
-      request: deletes(createPod("etcd-10")),
-      config,
-      message: unreachable,
-    },
-  ],
-  rejectsConfig: [
-    { config: { clusters: [{ ...cluster, namespace: "etcd-*" }] }, message: /without wildcards/ },
-    {
-      config: { clusters: [{ ...cluster, members: { "etcd-*": "http://a:1" } }] },
-      message: /name of a Pod/,
-    },
-    { config: { clusters: [cluster, cluster] }, message: /already belongs/ },
-    {
-      config: { clusters: [cluster], breakGlass: ["system:serviceaccount:a:b"] },
-      message: /is a user/,
-    },
-    {
-      name: "a URL without a port",
-      config: { clusters: [{ ...cluster, members: { "etcd-0": "http://etcd-0.etcd" } }] },
-      message: /pattern/,
-    },
-    {
-      name: "a certificate without its key",
-      config: { clusters: [{ ...cluster, tls: { caFile: "/ca.crt", certFile: "/tls.crt" } }] },
-      message: /keyFile/,
-    },
-  ],
+describe("etcd-leader-guard", () => {
+  ignoreCallDeadlines();
+  PluginTester.run("when etcd is unreachable", guard, {
+    cluster: () => createFakeCluster({ objects: [...namespaces, ...pods] }),
+    allows: [
+      {
+        name: "a Pod of another application",
+        request: deletes(createPod("etcd-backup-7d9f8b6c5-x2x4z")),
+        config,
+      },
+      {
+        name: "a Pod in another namespace",
+        request: deletes(createPod("etcd-0", { namespace: "shop" })),
+        config,
+      },
+      {
+        name: "the kubelet's DELETE at the end of a Pod's deletion",
+        request: deletes(createPod("etcd-0", { deletionTimestamp })),
+        config,
+      },
+      {
+        name: "a deletion by the namespace controller",
+        request: deletes(createPod("etcd-0"), { serviceAccount: "kube-system:namespace-controller" }),
+        config,
+      },
+      {
+        name: "a deletion by the Pod garbage collector, after the removal of the node",
+        request: deletes(createPod("etcd-0"), {
+          serviceAccount: "kube-system:pod-garbage-collector",
+        }),
+        config,
+      },
+      { name: "the eviction of a Pod that no longer exists", request: evicts(createPod("etcd-4")), config },
+      {
+        name: "the eviction of a Pod with the break-glass annotation",
+        request: evicts(createPod("etcd-2")),
+        config,
+        warnings: ['etcd-leader-guard did not check etcd cluster "main": its disk is broken'],
+        auditAnnotations: { "break-glass": "its disk is broken" },
+      },
+      {
+        name: "a deletion by a user of a group in breakGlass",
+        request: deletes(createPod("etcd-0"), { groups: ["admins"] }),
+        config,
+        warnings: ['etcd-leader-guard did not check etcd cluster "main": group admins'],
+        auditAnnotations: { "break-glass": "group admins" },
+      },
+    ],
+    denies: [
+      {
+        name: "the deletion of a member's Pod",
+        request: deletes(createPod("etcd-0")),
+        config,
+        message: unreachable,
+      },
+      {
+        name: "the deletion of a member's Pod by a deletecollection",
+        request: deletes(createPod("etcd-0"), { name: "" }),
+        config,
+        message: unreachable,
+      },
+      {
+        name: "the eviction of a member's Pod",
+        request: evicts(createPod("etcd-0")),
+        config,
+        message: unreachable,
+        code: 429,
+        reason: "TooManyRequests",
+      },
+      {
+        name: "the deletion of a Pod whose break-glass annotation is false",
+        request: deletes(podWithBreakGlassOff),
+        config,
+        message: unreachable,
+      },
+      ...["no", "0", "FALSE", ""].map((value) => ({
+        name: `the deletion of a Pod whose break-glass annotation is "${value}"`,
+        request: deletes(
+          createPod("etcd-0", { annotations: { "etcd-leader-guard.gatewright.dev/break-glass": value } }),
+        ),
+        config,
+        message: unreachable,
+      })),
+      ...["generic-garbage-collector", "statefulset-controller"].map((controller) => ({
+        name: `a deletion by the ${controller}`,
+        request: deletes(createPod("etcd-0"), { serviceAccount: `kube-system:${controller}` }),
+        config,
+        message: unreachable,
+      })),
+      {
+        name: "the Pod of a new member that is not in the configuration",
+        request: deletes(createPod("etcd-10")),
+        config,
+        message: unreachable,
+      },
+    ],
+    rejectsConfig: [
+      { config: { clusters: [{ ...cluster, namespace: "etcd-*" }] }, message: /without wildcards/ },
+      {
+        config: { clusters: [{ ...cluster, members: { "etcd-*": "http://a:1" } }] },
+        message: /name of a Pod/,
+      },
+      { config: { clusters: [cluster, cluster] }, message: /already belongs/ },
+      {
+        config: { clusters: [cluster], breakGlass: ["system:serviceaccount:a:b"] },
+        message: /is a user/,
+      },
+      {
+        name: "a URL without a port",
+        config: { clusters: [{ ...cluster, members: { "etcd-0": "http://etcd-0.etcd" } }] },
+        message: /pattern/,
+      },
+      {
+        name: "a certificate without its key",
+        config: { clusters: [{ ...cluster, tls: { caFile: "/ca.crt", certFile: "/tls.crt" } }] },
+        message: /keyFile/,
+      },
+    ],
+  });
 });
 
 // Not a case above, because PluginTester expects the same warnings in a dry run.
 describe("etcd-leader-guard for a terminated Pod, when etcd is unreachable", () => {
+  ignoreCallDeadlines();
   it("allows the deletion, and says why in a dry run", async () => {
     const connect = () => createFakeCluster({ objects: [...namespaces, ...pods] });
     const review = (dryRun: boolean) =>
@@ -175,10 +182,10 @@ describe("etcd-leader-guard's webhook", () => {
 });
 
 describe("etcd-leader-guard with a wrong configuration", () => {
+  ignoreCallDeadlines();
   const unlisted = createPod("kamaji-etcd-0");
   const cleanups: (() => Promise<void>)[] = [];
   afterEach(async () => {
-    mock.restoreAll();
     for (const close of cleanups.splice(0)) await close();
   });
 
@@ -188,7 +195,9 @@ describe("etcd-leader-guard with a wrong configuration", () => {
     const webhooks = { "etcd.example.com": { plugins: [guard({ ...config, clusters })] } };
     const pipeline = await createPipeline({ webhooks, cluster: connection, log });
     cleanups.push(pipeline.close, () => connection.close());
-    return { pipeline, connection, getLogged: () => log.written().filter(({ level }) => level === "warn") };
+    // On a busy machine, each plugin can be slow.
+    const getLogged = () => log.lines.filter(({ level, message }) => level === "warn" && message !== "slow plugin");
+    return { pipeline, connection, getLogged };
   }
 
   it("warns for each deletion if no listed member has a Pod, and logs that once a minute", async () => {
@@ -302,16 +311,22 @@ describe("etcd-leader-guard with a wrong configuration", () => {
     expect((await admit(pipeline, evicts(unlisted))).warnings.join()).to.include('"main" is not guarded');
   });
 
+  let hasWaited: boolean;
   const brokenReads = {
     fails: () => Promise.reject(new Error("forbidden")),
-    hangs: () => new Promise<never>(() => {}),
+    hangs() {
+      // The review has 10 s, and must respond well before they're over.
+      if (!hasWaited) mock.timers.tick(6_000);
+      hasWaited = true;
+      return new Promise<never>(() => {});
+    },
   };
   for (const [name, get] of Object.entries(brokenReads)) {
     /** Starts the plugin with an API server that responds to this many reads, and then breaks. */
     async function startBroken(goodReadCount = 0) {
       let readCount = 0;
       const webhooks = await createWebhooks({
-        webhooks: { "etcd.example.com": { plugins: [guard(config)], timeoutSeconds: 2 } },
+        webhooks: { "etcd.example.com": { plugins: [guard(config)] } },
         cluster: () => createFakeCluster({ objects: [...namespaces, ...pods] }),
         log: "silent",
         aroundHandler: ({ context }, next) => {
@@ -321,7 +336,11 @@ describe("etcd-leader-guard with a wrong configuration", () => {
         },
       });
       cleanups.push(webhooks.close);
-      return (request: ReturnType<typeof deletes>) => webhooks.review("/validate/etcd.example.com", request);
+      return (request: ReturnType<typeof deletes>) => {
+        hasWaited = false;
+        mock.timers.enable({ apis: ["setTimeout"] });
+        return webhooks.review("/validate/etcd.example.com", request).finally(() => mock.timers.reset());
+      };
     }
 
     it(`allows another Pod's deletion without a warning if reading the Pods ${name}`, async () => {
@@ -425,9 +444,9 @@ describe("etcd-leader-guard when etcd is healthy", () => {
     afterEach(() => connection.close());
 
     /** Returns the message of the denial, or undefined. */
-    async function evict(name: string, timeoutSeconds = 10) {
+    async function evict(name: string) {
       const plugin = guard({ clusters: [configure({ leader: "transfer" })] });
-      const webhooks = { "etcd.example.com": { plugins: [plugin], timeoutSeconds } };
+      const webhooks = { "etcd.example.com": { plugins: [plugin] } };
       const pipeline = await createPipeline({ webhooks, cluster: connection, log });
       try {
         return (await admit(pipeline, evicts(createPod(name)))).status?.message;
@@ -436,10 +455,21 @@ describe("etcd-leader-guard when etcd is healthy", () => {
       }
     }
 
+    /** Evicts the leader, and lets the time run out after the plugin has checked the members twice more. */
+    async function evictUntilDeadline(getReportedLeader: StubbedEtcd["getReportedLeader"]) {
+      let now = Date.now();
+      const clock = mock.method(Date, "now", () => now);
+      let responsesAfterTransfer = 0;
+      etcd.getReportedLeader = (id) => {
+        if (etcd.transferCount > 0 && ++responsesAfterTransfer > 2 * etcd.members.length) now += 10_000;
+        return getReportedLeader(id);
+      };
+      return evict("etcd-0").finally(() => clock.mock.restore());
+    }
+
     /** Evicts the leader while etcd-2 never learns of a new one, and then lets etcd-2 catch up. */
     async function evictWithDisconnectedFollower() {
-      etcd.getReportedLeader = (id) => (id === "3" ? "1" : etcd.leaderId);
-      const message = await evict("etcd-0", 3);
+      const message = await evictUntilDeadline((id) => (id === "3" ? "1" : etcd.leaderId));
       etcd.getReportedLeader = () => etcd.leaderId;
       return message;
     }
@@ -462,8 +492,8 @@ describe("etcd-leader-guard when etcd is healthy", () => {
 
     it("denies the deletion without a second transfer if the Pod leads again", async () => {
       let newLeaderResponses = 1;
-      etcd.getReportedLeader = () => (etcd.transferCount > 0 && newLeaderResponses-- > 0 ? "2" : "1");
-      expect(await evict("etcd-0", 3)).to.match(/was moved to etcd-1, but .* It is the leader again\./);
+      const message = await evictUntilDeadline(() => (etcd.transferCount > 0 && newLeaderResponses-- > 0 ? "2" : "1"));
+      expect(message).to.match(/was moved to etcd-1, but .* It is the leader again\./);
       expect(etcd.transferCount).to.equal(1);
     });
 
