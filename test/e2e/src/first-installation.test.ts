@@ -19,6 +19,7 @@ import { findControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { findSnippets } from "../../../scripts/snippets.ts";
+import { withoutProgress } from "../../../tools/cli/test/test-terminal.ts";
 
 const run = promisify(execFile);
 
@@ -72,7 +73,7 @@ describe("the first commands of docs/deploying.md", () => {
   describe("beside existing objects", () => {
     /** Like a user's terminal, this continues after a failed command. */
     const shell = async (script: string) =>
-      (await run("sh", ["-c", `exec 2>&1\n${script}\nexit 0`], { cwd: root, env })).stdout;
+      withoutProgress((await run("sh", ["-c", `exec 2>&1\n${script}\nexit 0`], { cwd: root, env })).stdout);
     const configure = (deployment: object) => {
       const webhooks = { "a.example.com": { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } };
       writeFileSync(join(root, "gatewright.yaml"), JSON.stringify({ deployment, webhooks }));

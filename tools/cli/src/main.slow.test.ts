@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { withoutProgress } from "../test/test-terminal.ts";
 
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
 const SERVER_MAIN = fileURLToPath(new URL("main.js", import.meta.resolve("@gatewright/server")));
@@ -43,7 +44,7 @@ describe("a configuration that prints text and starts a timer", () => {
     const child = spawn(process.execPath, args, { cwd, env, timeout: 100_000 });
     const [out, err] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
     expect(child.killed, "the command did not end").to.equal(false);
-    return { code: child.exitCode, out, err };
+    return { code: child.exitCode, out, err: withoutProgress(err) };
   }
 
   it("does not corrupt or truncate manifests that exceed the pipe buffer", async () => {

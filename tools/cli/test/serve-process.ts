@@ -2,12 +2,14 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
+import { withoutProgress } from "./test-terminal.ts";
 
 const MAIN = fileURLToPath(new URL("../src/main.ts", import.meta.url));
 
 export interface ProcessResult {
   readonly code: number | null;
   readonly stdout: string;
+  /** Has no lines of progress. */
   readonly stderr: string;
 }
 
@@ -27,7 +29,9 @@ export function startGatewright(args: readonly string[], cwd: string): Gatewrigh
   const output = { stdout: "", stderr: "" };
   child.stdout.setEncoding("utf8").on("data", (text: string) => (output.stdout += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (output.stderr += text));
-  const ended = once(child, "close").then(([code]): ProcessResult => ({ code, ...output }));
+  const ended = once(child, "close").then(
+    ([code]): ProcessResult => ({ code, ...output, stderr: withoutProgress(output.stderr) }),
+  );
   /** Waits for the first group of `pattern` in the server's log. */
   const readLog = async (pattern: RegExp): Promise<string> => {
     for (;;) {

@@ -1,7 +1,15 @@
 import type { Terminal } from "../src/terminal/terminal.ts";
 
 /** Matches a line that `withProgress` prints without a TTY, such as `reading …`. */
-const PROGRESS_LINE = /^.* …\n/gm;
+const PROGRESS_LINE = /^\S.* …\n/gm;
+
+/** Matches the notice of `reportSlowPlugins`. */
+const SLOW_PLUGIN_NOTICE = /\nthe plugin .* is still running after .*\n/g;
+
+/** Removes the lines that a command prints only on a slow machine. */
+export function withoutProgress(output: string): string {
+  return output.replaceAll(SLOW_PLUGIN_NOTICE, "").replaceAll(PROGRESS_LINE, "");
+}
 
 /** A terminal for tests, which stores the output of a command. */
 export interface TestTerminal extends Terminal {
@@ -33,7 +41,7 @@ export function createTestTerminal(
       yield Buffer.from(stdin);
     })(),
     out: () => out,
-    err: () => err.replaceAll(PROGRESS_LINE, ""),
+    err: () => withoutProgress(err),
     errWithProgress: () => err,
   };
 }

@@ -7,6 +7,7 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { toUnreleased } from "../../../../scripts/release-texts.ts";
 import { findSnippets, type Snippet } from "../../../../scripts/snippets.ts";
+import { withoutProgress } from "../../../../tools/cli/test/test-terminal.ts";
 
 const page = toUnreleased(readFileSync("docs/tutorial.md", "utf8"));
 
@@ -58,7 +59,7 @@ export function createReader(root: string): Reader {
         throw new Error(`${commands}\n${error.stdout}`, { cause: error });
       },
     );
-    return stdout;
+    return withoutProgress(stdout);
   }
 
   /** Runs the script of `npm run create` without the build, because other tests use the built files. */

@@ -5,6 +5,7 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { expect } from "chai";
+import { withoutProgress } from "../../../../tools/cli/test/test-terminal.ts";
 
 /** The supported package managers, each with its command and the package that provides it. */
 export const MANAGERS = {
@@ -97,11 +98,11 @@ export class UsersMachine {
     };
   }
 
-  /** Runs a command that must succeed, and returns its output. */
+  /** Runs a command that must succeed, and returns its output without progress lines. */
   async sh(command: string, cwd = this.repository, env: NodeJS.ProcessEnv = {}): Promise<string> {
     const { code, output } = await this.start(command, cwd, env).ended;
     expect(code, `${command}\n${output}`).to.equal(0);
-    return output;
+    return withoutProgress(output);
   }
 
   /** Starts the script of `npm run vendor` as npm does, but without the build, because other tests use its output. */

@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { withoutProgress } from "../../test/test-terminal.ts";
 
 const CLI = resolve("tools/cli/dist/main.js");
 const SERVER = resolve("packages/server/dist/main.js");
@@ -127,7 +128,7 @@ describe("a TypeScript configuration", () => {
   /** Runs a Node.js program, and returns its output whatever its exit code is. */
   async function run(cwd: string, ...args: string[]): Promise<string> {
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd }).catch((error) => error);
-    return stdout + stderr;
+    return stdout + withoutProgress(stderr);
   }
 
   const review = (folder: string, config = "src/gatewright.config.ts") =>
