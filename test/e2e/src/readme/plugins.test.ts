@@ -1,5 +1,4 @@
 // Tests the table of larger plugins in README.md.
-import { setTimeout as delay } from "node:timers/promises";
 import { connectCluster } from "@gatewright/kubernetes";
 import etcdLeaderGuard from "@gatewright/plugin-etcd-leader-guard";
 import namespaceQuota from "@gatewright/plugin-namespace-quota";
@@ -20,8 +19,6 @@ describe("the plugins of README.md", () => {
 
   it("namespace-tenancy: the creator of a namespace owns it, and others cannot write in it", async () => {
     await bed.serve([namespaceTenancy({ allowedNames: ["*"] })], { server });
-    // The plugin trusts no owner of the second in which its webhook was created.
-    await delay(1_000);
     const apiGroup = "rbac.authorization.k8s.io";
     const roleRef = { apiGroup, kind: "ClusterRole", name: "cluster-admin" };
     const subjects = [{ apiGroup, kind: "Group", name: "tenants" }];
@@ -52,7 +49,7 @@ describe("the plugins of README.md", () => {
   });
 
   it("etcd-leader-guard: the leader's Pod cannot be deleted, but a follower's can", async () => {
-    const etcd = await startEtcd({ members: 3 });
+    const etcd = await startEtcd({ members: 3, hasStableLeader: true });
     try {
       const members = Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint]));
       for (const name of Object.keys(members)) {

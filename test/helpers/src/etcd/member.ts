@@ -134,7 +134,7 @@ function getEnv({ env, tls }: MemberContext): NodeJS.ProcessEnv {
   };
 }
 
-function getFlags({ dir, token, authToken, tls }: MemberContext, name: string): string[] {
+function getFlags({ dir, token, authToken, tls, options }: MemberContext, name: string): string[] {
   const flags = [
     "--name",
     name,
@@ -145,6 +145,7 @@ function getFlags({ dir, token, authToken, tls }: MemberContext, name: string): 
     // Otherwise, etcd adds a member only when all members have been connected for 5 s.
     "--strict-reconfig-check=false",
   ];
+  if (options.hasStableLeader) flags.push("--election-timeout", "5000");
   // 4 is the lowest cost that bcrypt allows, which keeps logins fast.
   if (authToken !== undefined) flags.push("--auth-token", authToken, "--bcrypt-cost", "4");
   if (tls) {

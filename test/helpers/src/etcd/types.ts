@@ -15,6 +15,11 @@ export interface EtcdOptions {
    * @default false
    */
   auth?: boolean;
+  /**
+   * Whether the leader stays in office if its process stalls for a few seconds. Startup takes a second longer.
+   * @default false
+   */
+  hasStableLeader?: boolean;
 }
 
 /** One member and its process. All methods are idempotent, and can be called in any state. */
