@@ -15,7 +15,7 @@ import { defaultResource, envDetector, resourceFromAttributes } from "@opentelem
 const SCOPE = "@gatewright/opentelemetry";
 
 /** Maximum time for the export of the last spans, in milliseconds. */
-const SHUTDOWN_TIMEOUT_MS = 2_000;
+export const SHUTDOWN_TIMEOUT_MS = 2_000;
 
 /** Minimum time between two warnings of a running SDK, in milliseconds. */
 const WARNING_INTERVAL_MS = 60_000;

@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { mock } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
 import {
@@ -26,6 +27,7 @@ import { createRecordingLogger } from "../../../packages/core/test/log-recorder.
 import { createReview, podRequest } from "../../../packages/core/test/reviews.ts";
 import { until } from "../../../packages/core/test/servers.ts";
 import { formatTree, type Receiver, setEnv, startReceiver } from "../test/receiver.ts";
+import { SHUTDOWN_TIMEOUT_MS } from "./start-tracer.ts";
 import { withTracing } from "./with-tracing.ts";
 
 const PATH = "/validate/pods.example.com";
@@ -40,6 +42,15 @@ const validator = (name: string, handle: Handle = () => {}) =>
   definePlugin({ name, validate: { on, handle: (_request, handlerContext) => handle(handlerContext) } })();
 const callsCan: Handle = async ({ can }) => void (await can({ verb: "get", resource: "v1/secrets" }));
 const ACCESS_REVIEW_SPAN = "create authorization.k8s.io/v1/subjectaccessreviews";
+
+/** Runs `close` with another timeout for the last export, so that the machine's speed doesn't decide the result. */
+async function withShutdownTimeout(timeoutMs: number, close: () => Promise<void>): Promise<void> {
+  const realSetTimeout = setTimeout;
+  const timers = mock.method(globalThis, "setTimeout", (callback: () => void, delayMs: number, ...args: []) =>
+    realSetTimeout(callback, delayMs === SHUTDOWN_TIMEOUT_MS ? timeoutMs : delayMs, ...args),
+  );
+  await close().finally(() => timers.mock.restore());
+}
 
 describe("withTracing", () => {
   let receiver: Receiver;
@@ -64,7 +75,7 @@ describe("withTracing", () => {
     const server = createServer((request, response) => around(() => webhooks.nodeHandler(request, response)));
     await once(server.listen(0, "127.0.0.1"), "listening");
     let closing: Promise<void> | undefined;
-    const close = () => (closing ??= webhooks.close());
+    const close = (timeoutMs = 60_000) => (closing ??= withShutdownTimeout(timeoutMs, () => webhooks.close()));
     cleanups.push(close, () => server.close().closeAllConnections());
     const send = async (traceparent = TRACEPARENT, facts: Partial<AdmissionRequest> = {}, path = PATH) => {
       const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
@@ -275,14 +286,14 @@ describe("withTracing", () => {
     // Otherwise, the exporter would try again after the test.
     cleanups.push(() => receiver.respond());
     for (let count = 0; count < 500; count++) await webhooks.review(PATH, podRequest());
-    await close();
+    await close(0);
     await until("the last spans have arrived", () => receiver.spans.length >= 30);
     expect(receiver.spans).to.have.length(30);
     expect(log.lines.at(-1)?.message).to.equal("failed to export the remaining spans before shutdown");
   });
 
   it("handles reviews, and warns once, if the collector is down", async () => {
-    receiver.close();
+    receiver.isDown = true;
     useEnv({ OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "1", OTEL_EXPORTER_OTLP_TIMEOUT: "100" });
     const { send, log, close } = await start(validator("a"));
     for (let count = 0; count < 5; count++) expect(await send()).to.contain('"allowed":true');

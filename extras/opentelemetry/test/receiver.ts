@@ -58,6 +58,8 @@ export interface Receiver {
   readonly exports: { body: Buffer; headers: Record<string, unknown> }[];
   /** If true, the receiver responds to exports over HTTP only after `respond`. */
   isHanging: boolean;
+  /** If true, the receiver closes the connection of each export over HTTP. */
+  isDown: boolean;
   /** Responds to the waiting exports. */
   respond(): void;
   close(): void;
@@ -70,6 +72,7 @@ export async function startReceiver(): Promise<Receiver> {
   };
   const responding = Promise.withResolvers<void>();
   const http = createServer((request, response) => {
+    if (receiver.isDown) return void request.socket.destroy();
     if (request.url !== "/v1/traces") return void response.writeHead(404).end();
     void buffer(request).then(async (body) => {
       receive(body, request.headers);
@@ -93,6 +96,7 @@ export async function startReceiver(): Promise<Receiver> {
     spans: [],
     exports: [],
     isHanging: false,
+    isDown: false,
     respond: responding.resolve,
     close() {
       http.close().closeAllConnections();

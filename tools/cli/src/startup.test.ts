@@ -25,5 +25,5 @@ describe("startup of gatewright", () => {
 
   it("imports plugins without loading the HTTP server", () => {
     expect(listImports("policies")).to.include("@gatewright/core").and.not.to.include("koa");
-  }).timeout(10_000);
+  });
 });

@@ -23,10 +23,12 @@ describe("maxNamespacesPerOwner", () => {
     return replica;
   };
   beforeEach(() => {
+    // Stop the clock, because reservations expire.
+    mock.timers.enable({ apis: ["Date"], now: Date.now() });
     cluster = createCluster();
   });
   afterEach(async () => {
-    mock.restoreAll();
+    mock.timers.reset();
     for (const replica of replicas.splice(0)) await replica.close();
     await cluster.close();
   });
@@ -94,19 +96,16 @@ describe("maxNamespacesPerOwner", () => {
   });
 
   it("counts a namespace that was allowed, but not created, for five seconds", async () => {
-    let now = Date.now();
-    mock.method(Date, "now", () => now);
     const replica = await start();
     for (const name of ["a", "b", "c"]) await create(replica, name);
-    now += 5_000;
+    mock.timers.tick(5_000);
     expect((await create(replica, "d")).allowed).to.equal(false);
-    now += 1;
+    mock.timers.tick(1);
     expect((await create(replica, "d")).allowed).to.equal(true);
   });
 
   it("forgets the oldest reservations above 10,000, so that forged reviews can't fill the memory", async () => {
     const time = Date.now();
-    mock.method(Date, "now", () => time);
     const reservations = new Map(
       Array.from({ length: 10_002 }, (_, index) => [`n${index}`, { creatorHash: "", time }]),
     );

@@ -1,19 +1,21 @@
-import { once } from "node:events";
+import { on, once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { createWebhooks, definePlugin } from "@gatewright/core";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
 import { creates } from "@gatewright/testing";
 import { expect } from "chai";
-import { after, before, describe, it } from "mocha";
-import { connectCluster, defineConfig } from "../index.ts";
+import { after, afterEach, before, describe, it } from "mocha";
+import { defineConfig } from "../index.ts";
 
 describe("cluster.timeoutMs", () => {
   const createFolder = useConfigFolders();
   // An API server that accepts the connection, and then stops responding.
   const apiServer = createServer((request, response) => void (request.url === "/version" && response.end("{}")));
   before(() => once(apiServer.listen(0, "127.0.0.1"), "listening"));
+  afterEach(() => mock.timers.reset());
   after(() => {
     apiServer.closeAllConnections();
     return once(apiServer.close(), "close");
@@ -44,14 +46,19 @@ describe("cluster.timeoutMs", () => {
       },
     });
     const kubeconfig = join(folder, "kubeconfig");
-    // The timeout also applies to the startup, and a process's first request is slow because it loads the HTTP parser.
-    await (await connectCluster({ kubeconfig, timeoutMs: 30_000 })).close();
+    // Stop the timers, because the timeout also applies to the startup.
+    mock.timers.enable({ apis: ["setTimeout"] });
     const cluster = { kubeconfig, timeoutMs: 2_000 };
     const webhooks = await createWebhooks(
       defineConfig({ webhooks: { "a.example.com": { plugins: [caller()] } }, cluster, log: "silent" }),
     );
     try {
-      await webhooks.review("/validate/a.example.com", request);
+      const requests = on(apiServer, "request");
+      const reviewed = webhooks.review("/validate/a.example.com", request);
+      await requests.next();
+      await requests.next();
+      mock.timers.tick(2_000);
+      await reviewed;
     } finally {
       await webhooks.close();
     }

@@ -111,7 +111,7 @@ describe("parseManifests(file, text)", () => {
     const getFile = (text: string) => parseManifests("-", text)[0]?.file;
     expect(getFile(`${comments}a: 1`)).to.equal("-");
     expect(getFile(`${comments}# Source: a/b.yaml\na: 1`)).to.equal("a/b.yaml");
-  }).timeout(5000);
+  });
 
   it("expands nested Lists into their items, but keeps an empty typed list", () => {
     const manifest = (name: string) => `{kind: A, metadata: {name: ${name}}}`;
