@@ -1,11 +1,12 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
-import { type EtcdCluster, type EtcdMember, startEtcd } from "@gatewright/test-helpers";
+import { type EtcdCluster, type EtcdMember } from "@gatewright/test-helpers";
 import { createFakeCluster } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { after, afterEach, before, beforeEach, describe, it } from "mocha";
+import { after, afterEach, before, beforeEach, it } from "mocha";
+import { describeWithEtcd } from "../test/etcd-releases.ts";
 import {
   copyRecord,
   createClusterWithPods,
@@ -18,11 +19,11 @@ import {
 
 const BREAK_GLASS_ANNOTATION = "etcd-leader-guard.gatewright.dev/break-glass";
 
-describe("etcd-leader-guard with three members", () => {
+describeWithEtcd("etcd-leader-guard with three members", (start) => {
   let etcd: EtcdCluster;
   let pods: ClusterConnection;
   before(async () => {
-    etcd = await startEtcd({ members: 3 });
+    etcd = await start({ members: 3 });
   });
   after(() => etcd?.stop());
   beforeEach(() => {

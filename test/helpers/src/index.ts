@@ -1,5 +1,5 @@
 export { findOrBuildBinary, findOrBuildControlPlane, kubernetesVersions, requireBinary } from "./binaries.ts";
-export { requireSigningTools } from "./conda-binaries.ts";
+export { requireOldestEtcd, requireSigningTools } from "./conda-binaries.ts";
 export { startEtcd } from "./etcd/start-etcd.ts";
 export type { EtcdCluster, EtcdMember, EtcdOptions } from "./etcd/types.ts";
 export { requireGoModule } from "./go-module.ts";

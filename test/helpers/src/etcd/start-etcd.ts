@@ -28,7 +28,7 @@ import type { EtcdCluster, EtcdOptions } from "./types.ts";
 export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster> {
   const { members = 1 } = options;
   const names = typeof members === "number" ? Array.from({ length: members }, (_, index) => `etcd-${index}`) : members;
-  const { etcd } = await findControlPlane();
+  const etcd = options.binary ?? (await findControlPlane()).etcd;
 
   const dir = await createSocketDirectory("gatewright-etcd-", "etcd-10-new-peer:0".length);
   const guard = killOnParentExit(dir);

@@ -20,6 +20,8 @@ export interface EtcdOptions {
    * @default false
    */
   hasStableLeader?: boolean;
+  /** The path of the etcd binary. @default the control plane's */
+  binary?: string;
 }
 
 /** One member and its process. All methods are idempotent, and can be called in any state. */
