@@ -182,7 +182,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
       const change: Middleware = async (ctx, next) => {
         await next();
         const { response } = ctx.body as { response: AdmissionResponse };
-        ctx.set("X-Seen", `${ctx.status} ${ctx["routerPath"]} ${response.allowed}`);
+        ctx.set("X-Seen", `${ctx.status} ${Reflect.get(ctx, "routerPath")} ${response.allowed}`);
         response.warnings = ["geändert"];
       };
       const { call } = await start([allow], { middleware: [change] });

@@ -237,8 +237,8 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
       return express().use(parser, nodeHandler);
     },
     "req.body": ({ nodeHandler }) => express().use(express.raw({ type: "*/*" }), nodeHandler),
-    "ctx.request.rawBody of Koa 3": inKoa(KOA_VERSIONS["Koa 3"], bodyParser()),
-    "ctx.request.rawBody of Koa 4": inKoa(KOA_VERSIONS["Koa 4"], bodyParser()),
+    "ctx.request.rawBody of Koa 3": inKoa(KOA_VERSIONS["Koa 3"], bodyParser() as unknown as Koa.Middleware),
+    "ctx.request.rawBody of Koa 4": inKoa(KOA_VERSIONS["Koa 4"], bodyParser() as unknown as Koa.Middleware),
   };
   for (const [name, host] of Object.entries(readers)) {
     it(`takes the body from ${name} if the application has read it`, async () => {
