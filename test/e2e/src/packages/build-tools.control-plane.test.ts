@@ -31,9 +31,9 @@ function findCommand(part: string): string {
 
 /** The packages that a NestJS project already has. */
 const NEST_PACKAGES = [
-  "@nestjs/common@11",
-  "@nestjs/core@11",
-  "@nestjs/platform-express@11",
+  "@nestjs/common@12",
+  "@nestjs/core@12",
+  "@nestjs/platform-express@12",
   "@types/node@26",
   "typescript@5.8",
 ];
