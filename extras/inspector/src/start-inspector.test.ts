@@ -36,8 +36,6 @@ describe("startInspector(options): Promise<Inspector>", () => {
     };
     const sent = request(options).end(body);
     const [response] = (await once(sent, "response")) as [IncomingMessage];
-    // The server closes the connection before it has read all of a large body.
-    sent.on("error", () => {});
     let shown = "";
     for await (const part of response.setEncoding("utf8") as AsyncIterable<string>) {
       shown += part;
@@ -88,7 +86,8 @@ describe("startInspector(options): Promise<Inspector>", () => {
   });
 
   it("returns 413 to a large body, and 400 to a body that is not a JSON object", async () => {
-    expect((await call("/api/replay", {}, "x".repeat(5_000_000))).status).to.equal(413);
+    // Only announce the body. The server closes the connection, so sending it could fail before the response is read.
+    expect((await call("/api/replay", { "Content-Length": "5000000" }, "")).status).to.equal(413);
     for (const body of ["", "{", "null", "1"]) {
       expect((await call("/api/replay", {}, body)).status, body).to.equal(400);
     }

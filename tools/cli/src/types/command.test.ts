@@ -98,8 +98,7 @@ describe("gatewright types", () => {
     return { code, out: terminal.out(), err: terminal.err() };
   }
 
-  it("writes types that compile with only @gatewright/core", async function () {
-    this.timeout(60_000);
+  it("writes types that compile with only @gatewright/core", async () => {
     const { out } = await run("crd.yaml");
     expect(out).to.include("/** Sends a message on a schedule. */").and.include("selector?: LabelSelector;");
     expect(out.match(/A repeated type/g)).to.have.length(1);
