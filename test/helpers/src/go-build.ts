@@ -32,7 +32,9 @@ export async function goBuild(build: GoBuild): Promise<void> {
   const { cwd, output, ldflags, guard, log } = build;
   const startedAt = performance.now();
   const getElapsedSeconds = () => Math.round((performance.now() - startedAt) / 1000);
-  const args = ["build", "-v", "-mod=readonly", "-trimpath", "-ldflags", ldflags, "-o", output];
+  // The linker drops debug information anyway, and compiling without it takes a tenth less time.
+  const gcflags = "-gcflags=all=-dwarf=false";
+  const args = ["build", "-v", "-mod=readonly", "-trimpath", gcflags, "-ldflags", ldflags, "-o", output];
   // Keep the user's variables, such as GOPROXY, but unset GOOS and GOARCH so that Go builds for this machine.
   const env = {
     ...build.env,
