@@ -26,6 +26,7 @@ const RESIZABLE_SINCE: Readonly<Record<string, number>> = {
   "spec.containers.*.resources": 33,
   "spec.initContainers.*.resources": 36,
   "spec.resources": 36,
+  "spec.volumes.*.emptyDir.sizeLimit": 38,
 };
 
 const toPath = (fieldPath: string) => fieldPath.split(".").map((key) => (key === "*" ? 0 : key));

@@ -198,8 +198,8 @@ export function isValidUpdate(oldObject: AdmissionObject, object: AdmissionObjec
 }
 
 /**
- * Returns whether a resize changes only CPU and memory, removes nothing, and keeps the QoS class. It also must not
- * add or lower a memory limit, which Kubernetes 1.33 rejects.
+ * Returns whether a resize changes only CPU, memory and volumes in memory, removes no resource, and keeps the QoS
+ * class. It also must not add or lower a memory limit, which Kubernetes 1.33 rejects.
  */
 function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
   const isPermitted = [["spec"], ...listContainerPaths(oldPod)].every((parent) =>
@@ -217,7 +217,12 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
       });
     }),
   );
-  return isPermitted && getQosClass(oldPod) === getQosClass(pod) && !exceedsPodLimits(pod);
+  const resizesOnlyMemory = listAt(oldPod, ["spec", "volumes"]).every(
+    (volume, index) =>
+      getPath(volume, "emptyDir", "medium") === "Memory" ||
+      getPath(volume, "emptyDir", "sizeLimit") === getPath(pod, "spec", "volumes", index, "emptyDir", "sizeLimit"),
+  );
+  return isPermitted && resizesOnlyMemory && getQosClass(oldPod) === getQosClass(pod) && !exceedsPodLimits(pod);
 }
 
 /** Returns whether a container asks for more than the Pod-level limits allow. */
