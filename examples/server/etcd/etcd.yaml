@@ -53,7 +53,7 @@ spec:
                 topologyKey: kubernetes.io/hostname
       containers:
         - name: etcd
-          image: gcr.io/etcd-development/etcd:v3.6.8
+          image: gcr.io/etcd-development/etcd:v3.7.5
           command:
             - /usr/local/bin/etcd
             - --name=$(POD_NAME)

@@ -45,7 +45,7 @@ spec:
           labelSelector: { matchLabels: { k8s-app: kube-dns } }
       containers:
         - name: coredns
-          image: registry.k8s.io/coredns/coredns:v1.14.7
+          image: registry.k8s.io/coredns/coredns:v1.15.0
           args: [-conf, /etc/coredns/Corefile]
           volumeMounts: [{ name: config, mountPath: /etc/coredns }]
           readinessProbe: { httpGet: { path: /ready, port: 8181 } }

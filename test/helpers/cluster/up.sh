@@ -149,7 +149,7 @@ C
   wait_for containers $node version
 done
 containers 2 images ls -q | grep -q busybox ||
-  load_images registry.k8s.io/{pause:3.10,coredns/coredns:v1.14.7} busybox:1.37 gcr.io/etcd-development/etcd:v3.6.8
+  load_images registry.k8s.io/{pause:3.10,coredns/coredns:v1.15.0} busybox:1.37 gcr.io/etcd-development/etcd:v3.7.5
 for node in 1 2; do
   enter=$([ $node = 1 ] || echo nsenter --net=/run/netns/node-2)
   start kubelet-$node $enter kubelet --config="$cache/nodes/$node/kubelet.yaml" --kubeconfig=node-$node.kubeconfig \
