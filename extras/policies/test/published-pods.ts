@@ -16,11 +16,8 @@ export interface PublishedPod {
   readonly pod: AdmissionObject;
 }
 
-/**
- * The newest release of Kubernetes' implementation, even if the control plane of our tests is older. The module's
- * version for Kubernetes 1.x.y is v0.x.y.
- */
-const MODULE = `k8s.io/pod-security-admission@${kubernetesVersions.newest.replace(/^1/, "v0")}`;
+/** Kubernetes' implementation in the pinned release. The module's version for Kubernetes 1.x.y is v0.x.y. */
+const MODULE = `k8s.io/pod-security-admission@${kubernetesVersions.default.replace(/^1/, "v0")}`;
 
 /**
  * Reads the Pods of Kubernetes' implementation, for all versions of the standards.

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type * as admissionregistration_v1 from "./admissionregistration/v1.ts";
 import type * as admissionregistration_v1beta1 from "./admissionregistration/v1beta1.ts";
@@ -11,6 +11,7 @@ import type * as autoscaling_v1 from "./autoscaling/v1.ts";
 import type * as autoscaling_v2 from "./autoscaling/v2.ts";
 import type * as batch_v1 from "./batch/v1.ts";
 import type * as certificates_v1 from "./certificates/v1.ts";
+import type * as certificates_v1beta1 from "./certificates/v1beta1.ts";
 import type * as coordination_v1 from "./coordination/v1.ts";
 import type * as coordination_v1beta1 from "./coordination/v1beta1.ts";
 import type * as core_v1 from "./core/v1.ts";
@@ -28,6 +29,8 @@ import type * as resource_v1beta2 from "./resource/v1beta2.ts";
 import type * as scheduling_v1 from "./scheduling/v1.ts";
 import type * as storage_v1 from "./storage/v1.ts";
 import type * as storage_v1beta1 from "./storage/v1beta1.ts";
+import type * as storagemigration_v1 from "./storagemigration/v1.ts";
+import type * as storagemigration_v1beta1 from "./storagemigration/v1beta1.ts";
 
 /**
  * Which resource has which type: what admission gets as `object`. The key is the resource's
@@ -120,6 +123,12 @@ export interface Kinds {
   "certificates.k8s.io/v1/certificatesigningrequests": certificates_v1.CertificateSigningRequest;
   "certificates.k8s.io/v1/certificatesigningrequests/approval": certificates_v1.CertificateSigningRequest;
   "certificates.k8s.io/v1/certificatesigningrequests/status": certificates_v1.CertificateSigningRequest;
+  "certificates.k8s.io/v1/clustertrustbundles": certificates_v1.ClusterTrustBundle;
+  "certificates.k8s.io/v1/podcertificaterequests": certificates_v1.PodCertificateRequest;
+  "certificates.k8s.io/v1/podcertificaterequests/status": certificates_v1.PodCertificateRequest;
+  "certificates.k8s.io/v1beta1/clustertrustbundles": certificates_v1beta1.ClusterTrustBundle;
+  "certificates.k8s.io/v1beta1/podcertificaterequests": certificates_v1beta1.PodCertificateRequest;
+  "certificates.k8s.io/v1beta1/podcertificaterequests/status": certificates_v1beta1.PodCertificateRequest;
   "coordination.k8s.io/v1/leases": coordination_v1.Lease;
   "coordination.k8s.io/v1beta1/leasecandidates": coordination_v1beta1.LeaseCandidate;
   "discovery.k8s.io/v1/endpointslices": discovery_v1.EndpointSlice;
@@ -135,9 +144,6 @@ export interface Kinds {
   "networking.k8s.io/v1/networkpolicies": networking_v1.NetworkPolicy;
   "networking.k8s.io/v1/servicecidrs": networking_v1.ServiceCIDR;
   "networking.k8s.io/v1/servicecidrs/status": networking_v1.ServiceCIDR;
-  "networking.k8s.io/v1beta1/ipaddresses": networking_v1beta1.IPAddress;
-  "networking.k8s.io/v1beta1/servicecidrs": networking_v1beta1.ServiceCIDR;
-  "networking.k8s.io/v1beta1/servicecidrs/status": networking_v1beta1.ServiceCIDR;
   "node.k8s.io/v1/runtimeclasses": node_v1.RuntimeClass;
   "policy/v1/poddisruptionbudgets": policy_v1.PodDisruptionBudget;
   "policy/v1/poddisruptionbudgets/status": policy_v1.PodDisruptionBudget;
@@ -146,15 +152,12 @@ export interface Kinds {
   "rbac.authorization.k8s.io/v1/rolebindings": rbac_v1.RoleBinding;
   "rbac.authorization.k8s.io/v1/roles": rbac_v1.Role;
   "resource.k8s.io/v1/deviceclasses": resource_v1.DeviceClass;
+  "resource.k8s.io/v1/devicetaintrules": resource_v1.DeviceTaintRule;
+  "resource.k8s.io/v1/devicetaintrules/status": resource_v1.DeviceTaintRule;
   "resource.k8s.io/v1/resourceclaims": resource_v1.ResourceClaim;
   "resource.k8s.io/v1/resourceclaims/status": resource_v1.ResourceClaim;
   "resource.k8s.io/v1/resourceclaimtemplates": resource_v1.ResourceClaimTemplate;
   "resource.k8s.io/v1/resourceslices": resource_v1.ResourceSlice;
-  "resource.k8s.io/v1beta1/deviceclasses": resource_v1beta1.DeviceClass;
-  "resource.k8s.io/v1beta1/resourceclaims": resource_v1beta1.ResourceClaim;
-  "resource.k8s.io/v1beta1/resourceclaims/status": resource_v1beta1.ResourceClaim;
-  "resource.k8s.io/v1beta1/resourceclaimtemplates": resource_v1beta1.ResourceClaimTemplate;
-  "resource.k8s.io/v1beta1/resourceslices": resource_v1beta1.ResourceSlice;
   "resource.k8s.io/v1beta2/deviceclasses": resource_v1beta2.DeviceClass;
   "resource.k8s.io/v1beta2/devicetaintrules": resource_v1beta2.DeviceTaintRule;
   "resource.k8s.io/v1beta2/devicetaintrules/status": resource_v1beta2.DeviceTaintRule;
@@ -165,12 +168,25 @@ export interface Kinds {
   "scheduling.k8s.io/v1/priorityclasses": scheduling_v1.PriorityClass;
   "storage.k8s.io/v1/csidrivers": storage_v1.CSIDriver;
   "storage.k8s.io/v1/csinodes": storage_v1.CSINode;
+  "storage.k8s.io/v1/csinodes/status": storage_v1.CSINode;
   "storage.k8s.io/v1/csistoragecapacities": storage_v1.CSIStorageCapacity;
   "storage.k8s.io/v1/storageclasses": storage_v1.StorageClass;
   "storage.k8s.io/v1/volumeattachments": storage_v1.VolumeAttachment;
   "storage.k8s.io/v1/volumeattachments/status": storage_v1.VolumeAttachment;
   "storage.k8s.io/v1/volumeattributesclasses": storage_v1.VolumeAttributesClass;
-  "storage.k8s.io/v1beta1/volumeattributesclasses": storage_v1beta1.VolumeAttributesClass;
+  "storagemigration.k8s.io/v1/storageversionmigrations": storagemigration_v1.StorageVersionMigration;
+  "storagemigration.k8s.io/v1/storageversionmigrations/status": storagemigration_v1.StorageVersionMigration;
+  "storagemigration.k8s.io/v1beta1/storageversionmigrations": storagemigration_v1beta1.StorageVersionMigration;
+  "storagemigration.k8s.io/v1beta1/storageversionmigrations/status": storagemigration_v1beta1.StorageVersionMigration;
+  "networking.k8s.io/v1beta1/ipaddresses": networking_v1beta1.IPAddress; // Compatible with v1.36.3
+  "networking.k8s.io/v1beta1/servicecidrs": networking_v1beta1.ServiceCIDR; // Compatible with v1.36.3
+  "networking.k8s.io/v1beta1/servicecidrs/status": networking_v1beta1.ServiceCIDR; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/deviceclasses": resource_v1beta1.DeviceClass; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaims": resource_v1beta1.ResourceClaim; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaims/status": resource_v1beta1.ResourceClaim; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaimtemplates": resource_v1beta1.ResourceClaimTemplate; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceslices": resource_v1beta1.ResourceSlice; // Compatible with v1.36.3
+  "storage.k8s.io/v1beta1/volumeattributesclasses": storage_v1beta1.VolumeAttributesClass; // Compatible with v1.36.3
 }
 
 /**
@@ -222,17 +238,23 @@ export interface ServedOperations {
   "batch/v1/jobs/status": "UPDATE";
   "certificates.k8s.io/v1/certificatesigningrequests/approval": "UPDATE";
   "certificates.k8s.io/v1/certificatesigningrequests/status": "UPDATE";
+  "certificates.k8s.io/v1/podcertificaterequests/status": "UPDATE";
+  "certificates.k8s.io/v1beta1/podcertificaterequests/status": "UPDATE";
   "flowcontrol.apiserver.k8s.io/v1/flowschemas/status": "UPDATE";
   "flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/status": "UPDATE";
   "networking.k8s.io/v1/ingresses/status": "UPDATE";
   "networking.k8s.io/v1/servicecidrs/status": "UPDATE";
-  "networking.k8s.io/v1beta1/servicecidrs/status": "UPDATE";
   "policy/v1/poddisruptionbudgets/status": "UPDATE";
+  "resource.k8s.io/v1/devicetaintrules/status": "UPDATE";
   "resource.k8s.io/v1/resourceclaims/status": "UPDATE";
-  "resource.k8s.io/v1beta1/resourceclaims/status": "UPDATE";
   "resource.k8s.io/v1beta2/devicetaintrules/status": "UPDATE";
   "resource.k8s.io/v1beta2/resourceclaims/status": "UPDATE";
+  "storage.k8s.io/v1/csinodes/status": "UPDATE";
   "storage.k8s.io/v1/volumeattachments/status": "UPDATE";
+  "storagemigration.k8s.io/v1/storageversionmigrations/status": "UPDATE";
+  "storagemigration.k8s.io/v1beta1/storageversionmigrations/status": "UPDATE";
+  "networking.k8s.io/v1beta1/servicecidrs/status": "UPDATE"; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaims/status": "UPDATE"; // Compatible with v1.36.3
 }
 
 /**
@@ -319,6 +341,12 @@ export interface Scopes {
   "certificates.k8s.io/v1/certificatesigningrequests": "Cluster";
   "certificates.k8s.io/v1/certificatesigningrequests/approval": "Cluster";
   "certificates.k8s.io/v1/certificatesigningrequests/status": "Cluster";
+  "certificates.k8s.io/v1/clustertrustbundles": "Cluster";
+  "certificates.k8s.io/v1/podcertificaterequests": "Namespaced";
+  "certificates.k8s.io/v1/podcertificaterequests/status": "Namespaced";
+  "certificates.k8s.io/v1beta1/clustertrustbundles": "Cluster";
+  "certificates.k8s.io/v1beta1/podcertificaterequests": "Namespaced";
+  "certificates.k8s.io/v1beta1/podcertificaterequests/status": "Namespaced";
   "coordination.k8s.io/v1/leases": "Namespaced";
   "coordination.k8s.io/v1beta1/leasecandidates": "Namespaced";
   "discovery.k8s.io/v1/endpointslices": "Namespaced";
@@ -334,9 +362,6 @@ export interface Scopes {
   "networking.k8s.io/v1/networkpolicies": "Namespaced";
   "networking.k8s.io/v1/servicecidrs": "Cluster";
   "networking.k8s.io/v1/servicecidrs/status": "Cluster";
-  "networking.k8s.io/v1beta1/ipaddresses": "Cluster";
-  "networking.k8s.io/v1beta1/servicecidrs": "Cluster";
-  "networking.k8s.io/v1beta1/servicecidrs/status": "Cluster";
   "node.k8s.io/v1/runtimeclasses": "Cluster";
   "policy/v1/poddisruptionbudgets": "Namespaced";
   "policy/v1/poddisruptionbudgets/status": "Namespaced";
@@ -345,15 +370,12 @@ export interface Scopes {
   "rbac.authorization.k8s.io/v1/rolebindings": "Namespaced";
   "rbac.authorization.k8s.io/v1/roles": "Namespaced";
   "resource.k8s.io/v1/deviceclasses": "Cluster";
+  "resource.k8s.io/v1/devicetaintrules": "Cluster";
+  "resource.k8s.io/v1/devicetaintrules/status": "Cluster";
   "resource.k8s.io/v1/resourceclaims": "Namespaced";
   "resource.k8s.io/v1/resourceclaims/status": "Namespaced";
   "resource.k8s.io/v1/resourceclaimtemplates": "Namespaced";
   "resource.k8s.io/v1/resourceslices": "Cluster";
-  "resource.k8s.io/v1beta1/deviceclasses": "Cluster";
-  "resource.k8s.io/v1beta1/resourceclaims": "Namespaced";
-  "resource.k8s.io/v1beta1/resourceclaims/status": "Namespaced";
-  "resource.k8s.io/v1beta1/resourceclaimtemplates": "Namespaced";
-  "resource.k8s.io/v1beta1/resourceslices": "Cluster";
   "resource.k8s.io/v1beta2/deviceclasses": "Cluster";
   "resource.k8s.io/v1beta2/devicetaintrules": "Cluster";
   "resource.k8s.io/v1beta2/devicetaintrules/status": "Cluster";
@@ -364,10 +386,23 @@ export interface Scopes {
   "scheduling.k8s.io/v1/priorityclasses": "Cluster";
   "storage.k8s.io/v1/csidrivers": "Cluster";
   "storage.k8s.io/v1/csinodes": "Cluster";
+  "storage.k8s.io/v1/csinodes/status": "Cluster";
   "storage.k8s.io/v1/csistoragecapacities": "Namespaced";
   "storage.k8s.io/v1/storageclasses": "Cluster";
   "storage.k8s.io/v1/volumeattachments": "Cluster";
   "storage.k8s.io/v1/volumeattachments/status": "Cluster";
   "storage.k8s.io/v1/volumeattributesclasses": "Cluster";
-  "storage.k8s.io/v1beta1/volumeattributesclasses": "Cluster";
+  "storagemigration.k8s.io/v1/storageversionmigrations": "Cluster";
+  "storagemigration.k8s.io/v1/storageversionmigrations/status": "Cluster";
+  "storagemigration.k8s.io/v1beta1/storageversionmigrations": "Cluster";
+  "storagemigration.k8s.io/v1beta1/storageversionmigrations/status": "Cluster";
+  "networking.k8s.io/v1beta1/ipaddresses": "Cluster"; // Compatible with v1.36.3
+  "networking.k8s.io/v1beta1/servicecidrs": "Cluster"; // Compatible with v1.36.3
+  "networking.k8s.io/v1beta1/servicecidrs/status": "Cluster"; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/deviceclasses": "Cluster"; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaims": "Namespaced"; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaims/status": "Namespaced"; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceclaimtemplates": "Namespaced"; // Compatible with v1.36.3
+  "resource.k8s.io/v1beta1/resourceslices": "Cluster"; // Compatible with v1.36.3
+  "storage.k8s.io/v1beta1/volumeattributesclasses": "Cluster"; // Compatible with v1.36.3
 }

@@ -26,11 +26,10 @@ interface BinarySet {
   binaries: Record<string, Pick<GoBuild, "package" | "ldflags"> & { module: string }>;
 }
 
-/** The Kubernetes releases for tests. The script `test:kubernetes-versions` uses the oldest and the newest one. */
+/** The Kubernetes releases for tests. The script `test:kubernetes-versions` uses the oldest one. */
 export const kubernetesVersions = {
   default: controlPlaneVersions.kubernetes,
   oldest: readKubernetesVersion("kubernetes-oldest"),
-  newest: readKubernetesVersion("kubernetes-newest"),
 };
 
 type KubernetesRelease = keyof typeof kubernetesVersions;
@@ -75,17 +74,27 @@ function getControlPlaneSet(release: KubernetesRelease): BinarySet {
   };
 }
 
-const helmVersion = "3.20.0";
-
-/** Linker flags that set helm's version, and the Kubernetes version that helm assumes without a cluster. */
-const helmFlags = [
-  "-s -w",
-  `-X helm.sh/helm/v3/internal/version.version=v${helmVersion}`,
-  ...["chartutil", "lint/rules"].flatMap((path) => [
-    `-X helm.sh/helm/v3/pkg/${path}.k8sVersionMajor=1`,
-    `-X helm.sh/helm/v3/pkg/${path}.k8sVersionMinor=35`,
-  ]),
-].join(" ");
+/**
+ * Both majors of Helm are in one module, so that Go compiles their libraries only once. They can't share those of the
+ * control plane, because Helm implements interfaces that change between releases of client-go.
+ */
+function getHelmSet(version: string): BinarySet {
+  const root = `helm.sh/helm/v${version.split(".")[0]}`;
+  const ldflags = [
+    "-s -w",
+    `-X ${root}/internal/version.version=v${version}`,
+    // The Kubernetes version that Helm 3 assumes without a cluster. Helm 4 takes that of its libraries.
+    ...["chartutil", "lint/rules"].flatMap((path) => [
+      `-X ${root}/pkg/${path}.k8sVersionMajor=1`,
+      `-X ${root}/pkg/${path}.k8sVersionMinor=37`,
+    ]),
+  ].join(" ");
+  return {
+    version,
+    cost: "1 to 3 minutes on two cores, 300 MB of modules, a binary of 70 MB",
+    binaries: { helm: { module: "helm", package: `${root}/cmd/helm`, ldflags } },
+  };
+}
 
 /** The binaries by the name of their folder in the cache. The `go.mod` files define the versions. */
 export const binarySets = {
@@ -100,13 +109,8 @@ export const binarySets = {
       },
     },
   },
-  helm: {
-    version: helmVersion,
-    cost: "1 to 3 minutes on two cores, 300 MB of modules, a binary of 74 MB",
-    binaries: {
-      helm: { module: "helm", package: "helm.sh/helm/v3/cmd/helm", ldflags: helmFlags },
-    },
-  },
+  helm: getHelmSet("4.3.3"),
+  helm3: getHelmSet("3.22.2"),
 } satisfies Record<string, BinarySet>;
 
 interface FindOptions {
@@ -194,7 +198,8 @@ export async function findOrBuildControlPlane(
 
 /** Returns the path of a binary in the user's cache. Builds the binary first if necessary. */
 export async function findOrBuildBinary(name: keyof typeof binarySets, options: FindOptions = {}): Promise<string> {
-  return join(await findOrBuild(name, binarySets[name], options), name);
+  const set: BinarySet = binarySets[name];
+  return join(await findOrBuild(name, set, options), ...Object.keys(set.binaries));
 }
 
 /**

@@ -5,7 +5,7 @@ import { ControlPlaneUnavailable, getSkipReason } from "@gatewright/testing/cont
 import type { Context } from "mocha";
 
 /**
- * Returns the folder of a Go module, such as `k8s.io/pod-security-admission@v0.37.3`. Go downloads the module into its
+ * Returns the folder of a Go module, such as `k8s.io/pod-security-admission@v0.38.0`. Go downloads the module into its
  * own cache once. Without Go, skips the tests, but fails in CI.
  *
  * @param hook - `this` in a `before` hook

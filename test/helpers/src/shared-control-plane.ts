@@ -42,7 +42,7 @@ after("stop the shared control planes", async () => {
  * Returns a control plane for a test file. Files with the same options share one, because startup takes seconds. Its
  * objects are reset to their initial state for each file.
  *
- * @param file - the `import.meta.filename` of the test file
+ * @param file - the `import.meta.filename` of the test file, with a suffix if the file needs several resets
  */
 export async function useControlPlane(file: string, options: ControlPlaneOptions = {}): Promise<ControlPlane> {
   const key = JSON.stringify(options);

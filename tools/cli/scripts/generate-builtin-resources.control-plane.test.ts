@@ -16,7 +16,7 @@ describe("builtinResources", () => {
     // KUBEBUILDER_ASSETS can have another version of Kubernetes, with other resources.
     if (!generated.includes(` kube-apiserver ${gitVersion} `)) this.skip();
 
-    expect(builtinResources, "run: npm run generate:resources").to.deep.equal(toServedResources(resourceLists));
+    expect(builtinResources, "run: npm run generate resources").to.deep.equal(toServedResources(resourceLists));
     const watchable = resourceLists.flatMap(({ resources }) =>
       resources.filter(({ verbs }) => verbs.includes("watch")),
     );

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { requireBinary } from "@gatewright/test-helpers";
 import { expect } from "chai";
-import { after, before } from "mocha";
+import { after, before, describe } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { createHelmChart } from "../src/manifests/helm/helm-chart.ts";
 import type { Installation } from "../src/manifests/installation.ts";
@@ -26,13 +26,19 @@ export interface ChartRenderer {
   rejection(installation: Installation, values: object): Promise<string>;
 }
 
+/** Declares a suite for each major version of Helm. */
+export function describeWithHelm(title: string, declareTests: (renderer: ChartRenderer, major: number) => void): void {
+  describe(`${title}, with Helm 4`, () => declareTests(useChartRenderer("helm"), 4));
+  describe(`${title}, with Helm 3`, () => declareTests(useChartRenderer("helm3"), 3));
+}
+
 /** Prepares helm for all tests of the surrounding `describe`. */
-export function useChartRenderer(): ChartRenderer {
+function useChartRenderer(name: "helm" | "helm3"): ChartRenderer {
   let binary: string;
   let folder: string | undefined;
   let chartCount = 0;
   before(async function () {
-    binary = await requireBinary(this, "helm");
+    binary = await requireBinary(this, name);
     folder = mkdtempSync(join(tmpdir(), "gatewright-helm-"));
   });
   after(() => {

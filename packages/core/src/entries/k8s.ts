@@ -20,6 +20,7 @@ export {
   findNewPodTemplate,
   type PodTemplate,
   setPodOnlyDefaults,
+  sumContainerResources,
 } from "../k8s/pod-template.ts";
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
 export { parseResourceKey, type ResourceParts, splitResourceKey, toApiVersion } from "../k8s/resource.ts";

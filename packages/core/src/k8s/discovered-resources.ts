@@ -1,7 +1,7 @@
-// Generated from the discovery of kube-apiserver v1.36.3 by `npm run generate:resources`. Do not edit.
+// Generated from the discovery of kube-apiserver v1.38.0 by `npm run generate resources`. Do not edit.
 
 /** The Kubernetes release that the built-in resources come from. @internal */
-export const KUBERNETES_VERSION = "1.36";
+export const KUBERNETES_VERSION = "1.38";
 
 export const discoveredResources = [
   { group: "", resource: "bindings", versions: ["v1"], namespaced: true, subresources: [] },
@@ -157,6 +157,20 @@ export const discoveredResources = [
     namespaced: false,
     subresources: ["approval", "status"],
   },
+  {
+    group: "certificates.k8s.io",
+    resource: "clustertrustbundles",
+    versions: ["v1", "v1beta1"],
+    namespaced: false,
+    subresources: [],
+  },
+  {
+    group: "certificates.k8s.io",
+    resource: "podcertificaterequests",
+    versions: ["v1", "v1beta1"],
+    namespaced: true,
+    subresources: ["status"],
+  },
   { group: "coordination.k8s.io", resource: "leases", versions: ["v1"], namespaced: true, subresources: [] },
   {
     group: "coordination.k8s.io",
@@ -231,6 +245,13 @@ export const discoveredResources = [
   },
   {
     group: "resource.k8s.io",
+    resource: "devicetaintrules",
+    versions: ["v1", "v1beta2"],
+    namespaced: false,
+    subresources: ["status"],
+  },
+  {
+    group: "resource.k8s.io",
     resource: "resourceclaims",
     versions: ["v1", "v1beta1", "v1beta2"],
     namespaced: true,
@@ -250,16 +271,9 @@ export const discoveredResources = [
     namespaced: false,
     subresources: [],
   },
-  {
-    group: "resource.k8s.io",
-    resource: "devicetaintrules",
-    versions: ["v1beta2"],
-    namespaced: false,
-    subresources: ["status"],
-  },
   { group: "scheduling.k8s.io", resource: "priorityclasses", versions: ["v1"], namespaced: false, subresources: [] },
   { group: "storage.k8s.io", resource: "csidrivers", versions: ["v1"], namespaced: false, subresources: [] },
-  { group: "storage.k8s.io", resource: "csinodes", versions: ["v1"], namespaced: false, subresources: [] },
+  { group: "storage.k8s.io", resource: "csinodes", versions: ["v1"], namespaced: false, subresources: ["status"] },
   { group: "storage.k8s.io", resource: "csistoragecapacities", versions: ["v1"], namespaced: true, subresources: [] },
   { group: "storage.k8s.io", resource: "storageclasses", versions: ["v1"], namespaced: false, subresources: [] },
   {
@@ -275,5 +289,12 @@ export const discoveredResources = [
     versions: ["v1", "v1beta1"],
     namespaced: false,
     subresources: [],
+  },
+  {
+    group: "storagemigration.k8s.io",
+    resource: "storageversionmigrations",
+    versions: ["v1", "v1beta1"],
+    namespaced: false,
+    subresources: ["status"],
   },
 ];

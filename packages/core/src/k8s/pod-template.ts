@@ -217,11 +217,13 @@ function addClaimVolumes(spec: unknown, statefulSet: AdmissionObject, podName: s
   return { ...spec, volumes: [...new Set([...volumes, ...claims.values()])] };
 }
 
-/** Returns a copy of a Pod with the defaults of `setPodOnlyDefaults`. */
+/** Returns a copy of a Pod with the defaults that a Pod template lacks. */
 export function addPodDefaults(pod: object): AdmissionObject {
   // Copy through JSON to drop undefined fields.
   const copy = JSON.parse(JSON.stringify(pod)) as AdmissionObject;
-  setPodOnlyDefaults(asRecord(copy["spec"]));
+  const spec = asRecord(copy["spec"]);
+  setPodOnlyDefaults(spec);
+  setPodLevelRequests(spec);
   return copy;
 }
 
@@ -237,7 +239,7 @@ export function setPodOnlyDefaults(spec: Record<string, unknown>): void {
   spec["serviceAccountName"] ??= "default";
   // `serviceAccount` is the old name of the field. The API server sets both fields.
   spec["serviceAccount"] ??= spec["serviceAccountName"];
-  setDefaultRequests(spec);
+  for (const { resources } of listContainers(spec)) addMissingRequests(resources);
   if (spec["hostNetwork"] === true) {
     for (const port of listContainers(spec).flatMap(({ ports }) => listRecords(ports))) {
       port["hostPort"] ??= port["containerPort"];
@@ -246,14 +248,13 @@ export function setPodOnlyDefaults(spec: Record<string, unknown>): void {
 }
 
 /**
- * Defaults resource requests, which the API server does for Pods but not for templates. A container's requests default
- * to its limits. Pod-level requests default to the sum of the containers' requests, or else to the Pod's limits.
+ * Defaults Pod-level requests to the sum of the containers' requests, or else to the Pod's limits. Since Kubernetes
+ * 1.37, the API server derives more values, but a plugin can't rely on those in every supported cluster.
  */
-function setDefaultRequests(spec: Record<string, unknown>): void {
-  for (const { resources } of listContainers(spec)) addMissingRequests(resources);
+function setPodLevelRequests(spec: Record<string, unknown>): void {
   if (!isRecord(spec["resources"])) return;
   // Don't sum huge pages, because their requests always equal their limits.
-  const sums = ["cpu", "memory"].map((name) => [name, sumRequests(spec, name)] as const);
+  const sums = ["cpu", "memory"].map((name) => [name, sumContainerResources(spec, "requests", name)] as const);
   addMissingRequests(spec["resources"], Object.fromEntries(sums.filter(([, sum]) => sum !== undefined)));
 }
 
@@ -270,28 +271,37 @@ function addMissingRequests(resources: unknown, defaults: Record<string, unknown
   resources["requests"] = requests;
 }
 
-/** Returns the sum of the containers' requests (component-helpers/resource/helpers.go, AggregateContainerRequests). */
-function sumRequests(spec: Record<string, unknown>, name: string): unknown {
-  const getRequest = ({ resources }: Record<string, unknown>) => asRecord(asRecord(resources)["requests"])[name];
-  const [firstRequest, ...otherRequests] = listContainers(spec).flatMap((container) => getRequest(container) ?? []);
-  if (otherRequests.length === 0) return firstRequest;
+/**
+ * Returns the most that a Pod's containers request, or are limited to, at the same time.
+ *
+ * Source: `AggregateContainerRequests` and `AggregateContainerLimits` in component-helpers/resource/helpers.go
+ * @internal
+ */
+export function sumContainerResources(
+  spec: Record<string, unknown>,
+  kind: "requests" | "limits",
+  name: string,
+): unknown {
+  const getAmount = ({ resources }: Record<string, unknown>) => asRecord(asRecord(resources)[kind])[name];
+  const [first, ...others] = listContainers(spec).flatMap((container) => getAmount(container) ?? []);
+  if (others.length === 0) return first;
   let sidecarTotal = 0;
   let initPeak = 0;
   for (const container of listRecords(spec["initContainers"])) {
-    const request = parseQuantity(getRequest(container)) ?? 0;
+    const amount = parseQuantity(getAmount(container)) ?? 0;
     // An init container runs beside the sidecars that are listed before it.
-    initPeak = Math.max(initPeak, sidecarTotal + request);
-    if (container["restartPolicy"] === "Always") sidecarTotal += request;
+    initPeak = Math.max(initPeak, sidecarTotal + amount);
+    if (container["restartPolicy"] === "Always") sidecarTotal += amount;
   }
   const runningTotal = listRecords(spec["containers"]).reduce(
-    (sum, container) => sum + (parseQuantity(getRequest(container)) ?? 0),
+    (sum, container) => sum + (parseQuantity(getAmount(container)) ?? 0),
     sidecarTotal,
   );
   const total = Math.max(initPeak, runningTotal);
-  // Requests are multiples of 1m, so rounding removes only the floating-point error of the sum.
+  // Amounts are multiples of 1m, so rounding removes only the floating-point error of the sum.
   if (!Number.isInteger(total)) return toQuantity(`${Math.round(total * 1000)}m`);
-  // Keep the binary format of the first request. Ten decimals represent any multiple of 1/1024 exactly.
-  const isBinary = typeof firstRequest === "string" && firstRequest.endsWith("i");
+  // Keep the binary format of the first amount. Ten decimals represent any multiple of 1/1024 exactly.
+  const isBinary = typeof first === "string" && first.endsWith("i");
   return toQuantity(isBinary ? `${(total / 1024).toFixed(10)}Ki` : total);
 }
 

@@ -177,7 +177,8 @@ type BuiltinGroup =
   | "rbac.authorization.k8s.io"
   | "resource.k8s.io"
   | "scheduling.k8s.io"
-  | "storage.k8s.io";
+  | "storage.k8s.io"
+  | "storagemigration.k8s.io";
 
 /** Removes `metadata` from an untyped object, because the options of a CONNECT have none. */
 type OptionsOf<T> = KubernetesObject extends T ? UnknownConnectOptions : T;

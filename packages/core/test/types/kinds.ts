@@ -65,6 +65,17 @@ type MutatorObject<Key extends BuiltinKey> = MutateRequest<Record<Key, ["*"]>> e
 declare const unvalidatedKey: { [Key in BuiltinKey]: MutatorObject<Key> extends Kinds[Key] ? never : Key }[BuiltinKey];
 export const noUnvalidatedKeys: never = unvalidatedKey;
 
+// Versions and fields that the pinned release has removed, made optional or made required keep their types.
+same<"resource.k8s.io/v1beta1">()(({} as Kinds["resource.k8s.io/v1beta1/resourceclaims"]).apiVersion);
+same<number | undefined>()(({} as Kinds["v1/pods"]).status?.nodeAllocatableResourceClaimStatuses?.length);
+same<number>()(({} as Kinds["apps/v1/controllerrevisions"]).revision);
+export const withoutParameters: Kinds["storage.k8s.io/v1/volumeattributesclasses"] = {
+  apiVersion: "storage.k8s.io/v1",
+  kind: "VolumeAttributesClass",
+  metadata: {},
+  driverName: "example.com",
+};
+
 // An object of a custom kind is assignable to `KubernetesObject`.
 declare const widget: Widget;
 const anyObject: KubernetesObject = widget;

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { ObjectMeta } from "../meta/v1.ts";
 

@@ -1,14 +1,15 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { PersistentVolumeClaim, PodTemplateSpec } from "../core/v1.ts";
 import type { IntOrString, LabelSelector, ObjectMeta } from "../meta/v1.ts";
+import type { WorkloadPodGroupDisruptionMode, WorkloadPodGroupResourceClaim, WorkloadPodGroupSchedulingConstraints, WorkloadPodGroupSchedulingPolicy } from "../scheduling/v1.ts";
 
 export interface ControllerRevision {
   apiVersion: "apps/v1";
   kind: "ControllerRevision";
   metadata: ObjectMeta;
-  data?: unknown;
-  revision: number;
+  data?: unknown; // Compatible with v1.36.3
+  revision: number; // Compatible with v1.36.3
 }
 
 export interface DaemonSet {
@@ -23,8 +24,8 @@ export interface DaemonSetCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status: string; // Compatible with v1.36.3
+  type: string; // Compatible with v1.36.3
 }
 
 export interface DaemonSetSpec {
@@ -66,8 +67,15 @@ export interface DeploymentCondition {
   lastUpdateTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status: string; // Compatible with v1.36.3
+  type: string; // Compatible with v1.36.3
+}
+
+export interface DeploymentSchedulingConfiguration {
+  disruptionMode?: WorkloadPodGroupDisruptionMode;
+  resourceClaims?: WorkloadPodGroupResourceClaim[];
+  schedulingConstraints?: WorkloadPodGroupSchedulingConstraints;
+  schedulingPolicy?: WorkloadPodGroupSchedulingPolicy;
 }
 
 export interface DeploymentSpec {
@@ -76,6 +84,7 @@ export interface DeploymentSpec {
   progressDeadlineSeconds?: number;
   replicas?: number;
   revisionHistoryLimit?: number;
+  scheduling?: DeploymentSchedulingConfiguration;
   selector: LabelSelector | null;
   strategy?: DeploymentStrategy;
   template: PodTemplateSpec;
@@ -110,8 +119,8 @@ export interface ReplicaSetCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status: string; // Compatible with v1.36.3
+  type: string; // Compatible with v1.36.3
 }
 
 export interface ReplicaSetSpec {
@@ -158,8 +167,8 @@ export interface StatefulSetCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status: string; // Compatible with v1.36.3
+  type: string; // Compatible with v1.36.3
 }
 
 export interface StatefulSetOrdinals {
@@ -200,5 +209,5 @@ export interface StatefulSetStatus {
 
 export interface StatefulSetUpdateStrategy {
   rollingUpdate?: RollingUpdateStatefulSetStrategy;
-  type?: "OnDelete" | "RollingUpdate";
+  type?: "OnDelete" | "Recreate" | "RollingUpdate";
 }

@@ -1,6 +1,32 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { FieldSelectorRequirement, LabelSelectorRequirement, ObjectMeta } from "../meta/v1.ts";
+
+export interface AuthorizationOptions {
+  handledDecisionTypes: ("Allow" | "ConditionsMap" | "Deny" | "NoOpinion" | "Union")[] | null;
+}
+
+export interface Condition {
+  condition?: string;
+  description?: string;
+  id: string;
+  type?: string;
+}
+
+export interface ConditionsAwareDecision {
+  allow?: UnconditionalDecision;
+  conditionsMap?: ConditionsMap;
+  deny?: UnconditionalDecision;
+  noOpinion?: UnconditionalDecision;
+  type: "Allow" | "ConditionsMap" | "Deny" | "NoOpinion" | "Union";
+  union?: NamedConditionsAwareDecision[];
+}
+
+export interface ConditionsMap {
+  allowConditions?: Condition[];
+  denyConditions?: Condition[];
+  noOpinionConditions?: Condition[];
+}
 
 export interface FieldSelectorAttributes {
   rawSelector?: string;
@@ -20,6 +46,11 @@ export interface LocalSubjectAccessReview {
   status?: SubjectAccessReviewStatus;
 }
 
+export interface NamedConditionsAwareDecision {
+  authorizerName: string;
+  decision: ConditionsAwareDecision;
+}
+
 export interface NonResourceAttributes {
   path?: string;
   verb?: string;
@@ -27,7 +58,7 @@ export interface NonResourceAttributes {
 
 export interface NonResourceRule {
   nonResourceURLs?: string[];
-  verbs: string[] | null;
+  verbs: string[] | null; // Compatible with v1.36.3
 }
 
 export interface ResourceAttributes {
@@ -46,7 +77,7 @@ export interface ResourceRule {
   apiGroups?: string[];
   resourceNames?: string[];
   resources?: string[];
-  verbs: string[] | null;
+  verbs: string[] | null; // Compatible with v1.36.3
 }
 
 export interface SelfSubjectAccessReview {
@@ -58,6 +89,7 @@ export interface SelfSubjectAccessReview {
 }
 
 export interface SelfSubjectAccessReviewSpec {
+  authorizationOptions?: AuthorizationOptions;
   nonResourceAttributes?: NonResourceAttributes;
   resourceAttributes?: ResourceAttributes;
 }
@@ -71,7 +103,7 @@ export interface SelfSubjectRulesReview {
 }
 
 export interface SelfSubjectRulesReviewSpec {
-  namespace?: string;
+  namespace?: string; // Compatible with v1.36.3
 }
 
 export interface SubjectAccessReview {
@@ -83,6 +115,7 @@ export interface SubjectAccessReview {
 }
 
 export interface SubjectAccessReviewSpec {
+  authorizationOptions?: AuthorizationOptions;
   extra?: Record<string, string[]>;
   groups?: string[];
   nonResourceAttributes?: NonResourceAttributes;
@@ -92,7 +125,8 @@ export interface SubjectAccessReviewSpec {
 }
 
 export interface SubjectAccessReviewStatus {
-  allowed: boolean;
+  allowed: boolean; // Compatible with v1.36.3
+  conditionalDecision?: ConditionsAwareDecision;
   denied?: boolean;
   evaluationError?: string;
   reason?: string;
@@ -100,7 +134,12 @@ export interface SubjectAccessReviewStatus {
 
 export interface SubjectRulesReviewStatus {
   evaluationError?: string;
-  incomplete: boolean;
-  nonResourceRules: NonResourceRule[] | null;
-  resourceRules: ResourceRule[] | null;
+  incomplete: boolean; // Compatible with v1.36.3
+  nonResourceRules: NonResourceRule[] | null; // Compatible with v1.36.3
+  resourceRules: ResourceRule[] | null; // Compatible with v1.36.3
+}
+
+export interface UnconditionalDecision {
+  evaluationError?: string;
+  reason?: string;
 }

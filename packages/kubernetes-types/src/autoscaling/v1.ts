@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { ObjectMeta } from "../meta/v1.ts";
 
@@ -25,8 +25,8 @@ export interface HorizontalPodAutoscalerSpec {
 
 export interface HorizontalPodAutoscalerStatus {
   currentCPUUtilizationPercentage?: number;
-  currentReplicas: number;
-  desiredReplicas: number;
+  currentReplicas: number; // Compatible with v1.36.3
+  desiredReplicas: number; // Compatible with v1.36.3
   lastScaleTime?: string | null;
   observedGeneration?: number;
 }

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { LabelSelector, ObjectMeta, Quantity } from "../meta/v1.ts";
 
@@ -9,9 +9,9 @@ export interface ContainerResourceMetricSource {
 }
 
 export interface ContainerResourceMetricStatus {
-  container: string;
-  current: MetricValueStatus;
-  name: string;
+  container: string; // Compatible with v1.36.3
+  current: MetricValueStatus; // Compatible with v1.36.3
+  name: string; // Compatible with v1.36.3
 }
 
 export interface CrossVersionObjectReference {
@@ -26,8 +26,8 @@ export interface ExternalMetricSource {
 }
 
 export interface ExternalMetricStatus {
-  current: MetricValueStatus;
-  metric: MetricIdentifier;
+  current: MetricValueStatus; // Compatible with v1.36.3
+  metric: MetricIdentifier; // Compatible with v1.36.3
 }
 
 export interface HPAScalingPolicy {
@@ -59,9 +59,10 @@ export interface HorizontalPodAutoscalerBehavior {
 export interface HorizontalPodAutoscalerCondition {
   lastTransitionTime?: string | null;
   message?: string;
+  observedGeneration?: number;
   reason?: string;
-  status: string;
-  type: string;
+  status: string; // Compatible with v1.36.3
+  type: string; // Compatible with v1.36.3
 }
 
 export interface HorizontalPodAutoscalerSpec {
@@ -76,7 +77,7 @@ export interface HorizontalPodAutoscalerStatus {
   conditions?: HorizontalPodAutoscalerCondition[];
   currentMetrics?: MetricStatus[] | null;
   currentReplicas?: number;
-  desiredReplicas: number;
+  desiredReplicas: number; // Compatible with v1.36.3
   lastScaleTime?: string | null;
   observedGeneration?: number;
 }
@@ -101,7 +102,7 @@ export interface MetricStatus {
   object?: ObjectMetricStatus;
   pods?: PodsMetricStatus;
   resource?: ResourceMetricStatus;
-  type: string;
+  type: string; // Compatible with v1.36.3
 }
 
 export interface MetricTarget {
@@ -124,9 +125,9 @@ export interface ObjectMetricSource {
 }
 
 export interface ObjectMetricStatus {
-  current: MetricValueStatus;
-  describedObject: CrossVersionObjectReference;
-  metric: MetricIdentifier;
+  current: MetricValueStatus; // Compatible with v1.36.3
+  describedObject: CrossVersionObjectReference; // Compatible with v1.36.3
+  metric: MetricIdentifier; // Compatible with v1.36.3
 }
 
 export interface PodsMetricSource {
@@ -135,8 +136,8 @@ export interface PodsMetricSource {
 }
 
 export interface PodsMetricStatus {
-  current: MetricValueStatus;
-  metric: MetricIdentifier;
+  current: MetricValueStatus; // Compatible with v1.36.3
+  metric: MetricIdentifier; // Compatible with v1.36.3
 }
 
 export interface ResourceMetricSource {
@@ -145,6 +146,6 @@ export interface ResourceMetricSource {
 }
 
 export interface ResourceMetricStatus {
-  current: MetricValueStatus;
-  name: string;
+  current: MetricValueStatus; // Compatible with v1.36.3
+  name: string; // Compatible with v1.36.3
 }

@@ -1,7 +1,8 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { ObjectReference, PodTemplateSpec } from "../core/v1.ts";
 import type { LabelSelector, ObjectMeta } from "../meta/v1.ts";
+import type { WorkloadPodGroupDisruptionMode, WorkloadPodGroupResourceClaim, WorkloadPodGroupSchedulingConstraints, WorkloadPodGroupSchedulingPolicy } from "../scheduling/v1.ts";
 
 export interface CronJob {
   apiVersion: "batch/v1";
@@ -41,8 +42,15 @@ export interface JobCondition {
   lastTransitionTime?: string | null;
   message?: string;
   reason?: string;
-  status: string;
-  type: string;
+  status: string; // Compatible with v1.36.3
+  type: string; // Compatible with v1.36.3
+}
+
+export interface JobSchedulingConfiguration {
+  disruptionMode?: WorkloadPodGroupDisruptionMode;
+  resourceClaims?: WorkloadPodGroupResourceClaim[];
+  schedulingConstraints?: WorkloadPodGroupSchedulingConstraints;
+  schedulingPolicy?: WorkloadPodGroupSchedulingPolicy;
 }
 
 export interface JobSpec {
@@ -57,6 +65,7 @@ export interface JobSpec {
   parallelism?: number;
   podFailurePolicy?: PodFailurePolicy;
   podReplacementPolicy?: "Failed" | "TerminatingOrFailed";
+  scheduling?: JobSchedulingConfiguration;
   selector?: LabelSelector;
   successPolicy?: SuccessPolicy;
   suspend?: boolean;
@@ -84,7 +93,7 @@ export interface JobTemplateSpec {
 }
 
 export interface PodFailurePolicy {
-  rules: PodFailurePolicyRule[] | null;
+  rules: PodFailurePolicyRule[] | null; // Compatible with v1.36.3
 }
 
 export interface PodFailurePolicyOnExitCodesRequirement {
@@ -100,6 +109,7 @@ export interface PodFailurePolicyOnPodConditionsPattern {
 
 export interface PodFailurePolicyRule {
   action: "Count" | "FailIndex" | "FailJob" | "Ignore";
+  name?: string;
   onExitCodes?: PodFailurePolicyOnExitCodesRequirement;
   onPodConditions?: PodFailurePolicyOnPodConditionsPattern[];
 }

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { Condition, IntOrString, LabelSelector, ObjectMeta, Quantity } from "../meta/v1.ts";
 export type * from "./connect-options.ts";
@@ -99,6 +99,10 @@ export interface CephFSVolumeSource {
   user?: string;
 }
 
+export interface CgroupOptions {
+  mountMode?: "ReadOnly" | "ReadWrite";
+}
+
 export interface CinderPersistentVolumeSource {
   fsType?: string;
   readOnly?: boolean;
@@ -123,6 +127,7 @@ export interface ClusterTrustBundleProjection {
   optional?: boolean;
   path: string;
   signerName?: string;
+  user?: number;
 }
 
 export interface ConfigMap {
@@ -161,6 +166,7 @@ export interface ConfigMapProjection {
 
 export interface ConfigMapVolumeSource {
   defaultMode?: number;
+  defaultUser?: number;
   items?: KeyToPath[];
   name?: string;
   optional?: boolean;
@@ -171,6 +177,7 @@ export interface Container {
   command?: string[];
   env?: EnvVar[];
   envFrom?: EnvFromSource[];
+  hostCgroupNamespace?: boolean;
   image?: string;
   imagePullPolicy?: "Always" | "IfNotPresent" | "Never";
   lifecycle?: Lifecycle;
@@ -288,15 +295,18 @@ export interface DownwardAPIVolumeFile {
   mode?: number;
   path: string;
   resourceFieldRef?: ResourceFieldSelector;
+  user?: number;
 }
 
 export interface DownwardAPIVolumeSource {
   defaultMode?: number;
+  defaultUser?: number;
   items?: DownwardAPIVolumeFile[];
 }
 
 export interface EmptyDirVolumeSource {
   medium?: string;
+  mode?: number;
   sizeLimit?: Quantity;
 }
 
@@ -356,6 +366,7 @@ export interface EphemeralContainer {
   command?: string[];
   env?: EnvVar[];
   envFrom?: EnvFromSource[];
+  hostCgroupNamespace?: boolean;
   image?: string;
   imagePullPolicy?: "Always" | "IfNotPresent" | "Never";
   lifecycle?: Lifecycle;
@@ -381,7 +392,7 @@ export interface EphemeralContainer {
 }
 
 export interface EphemeralVolumeSource {
-  volumeClaimTemplate?: PersistentVolumeClaimTemplate;
+  volumeClaimTemplate?: PersistentVolumeClaimTemplate; // Compatible with v1.36.3
 }
 
 export interface Event {
@@ -414,8 +425,19 @@ export interface EventSource {
   host?: string;
 }
 
+export interface EvictionResponder {
+  name: string;
+  priority: number;
+}
+
 export interface ExecAction {
   command?: string[];
+}
+
+export interface ExtraNodeAllocatableResource {
+  containerName: string;
+  limits: Record<string, Quantity> | null;
+  requests?: Record<string, Quantity>;
 }
 
 export interface FCVolumeSource {
@@ -462,10 +484,12 @@ export interface GCEPersistentDiskVolumeSource {
 }
 
 export interface GRPCAction {
+  mode?: "Plaintext" | "TLS";
   port: number;
   service?: string | null;
 }
 
+/** @deprecated */
 export interface GitRepoVolumeSource {
   directory?: string;
   repository: string;
@@ -490,6 +514,7 @@ export interface HTTPGetAction {
   httpHeaders?: HTTPHeader[];
   path?: string;
   port: IntOrString;
+  protocol?: "HTTP1" | "HTTP2";
   scheme?: "HTTP" | "HTTPS";
 }
 
@@ -519,7 +544,7 @@ export interface ISCSIPersistentVolumeSource {
   initiatorName?: string;
   iqn: string;
   iscsiInterface?: string;
-  lun: number;
+  lun: number; // Compatible with v1.36.3
   portals?: string[];
   readOnly?: boolean;
   secretRef?: SecretReference;
@@ -533,7 +558,7 @@ export interface ISCSIVolumeSource {
   initiatorName?: string;
   iqn: string;
   iscsiInterface?: string;
-  lun: number;
+  lun: number; // Compatible with v1.36.3
   portals?: string[];
   readOnly?: boolean;
   secretRef?: LocalObjectReference;
@@ -553,6 +578,7 @@ export interface KeyToPath {
   key: string;
   mode?: number;
   path: string;
+  user?: number;
 }
 
 export interface Lifecycle {
@@ -615,7 +641,7 @@ export interface LocalVolumeSource {
 }
 
 export interface ModifyVolumeStatus {
-  status: "InProgress" | "Infeasible" | "Pending";
+  status: "InProgress" | "Infeasible" | "Pending"; // Compatible with v1.36.3
   targetVolumeAttributesClassName?: string;
 }
 
@@ -668,12 +694,6 @@ export interface NodeAffinity {
   requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
 }
 
-export interface NodeAllocatableResourceClaimStatus {
-  containers?: string[];
-  resourceClaimName: string;
-  resources: Record<string, Quantity> | null;
-}
-
 export interface NodeCondition {
   lastHeartbeatTime?: string | null;
   lastTransitionTime?: string | null;
@@ -702,12 +722,17 @@ export interface NodeFeatures {
   supplementalGroupsPolicy?: boolean;
 }
 
+export interface NodePodPreemptionPolicy {
+  disableResizePreemption?: string[];
+}
+
 export interface NodeRuntimeHandler {
   features?: NodeRuntimeHandlerFeatures;
   name?: string;
 }
 
 export interface NodeRuntimeHandlerFeatures {
+  cgroupNamespaces?: boolean;
   recursiveReadOnlyMounts?: boolean;
   userNamespaces?: boolean;
 }
@@ -733,6 +758,7 @@ export interface NodeSpec {
   externalID?: string;
   podCIDR?: string;
   podCIDRs?: string[];
+  podPreemptionPolicy?: NodePodPreemptionPolicy;
   providerID?: string;
   taints?: Taint[];
   unschedulable?: boolean;
@@ -770,6 +796,7 @@ export interface NodeSystemInfo {
   machineID: string;
   operatingSystem: string;
   osImage: string;
+  runningInUserNamespace?: boolean;
   swap?: NodeSwapStatus;
   systemUUID: string;
 }
@@ -833,6 +860,7 @@ export interface PersistentVolumeClaimStatus {
   capacity?: Record<string, Quantity>;
   conditions?: PersistentVolumeClaimCondition[];
   currentVolumeAttributesClassName?: string;
+  healthStatus?: VolumeHealthStatus;
   modifyVolumeStatus?: ModifyVolumeStatus;
   phase?: "Bound" | "Lost" | "Pending";
 }
@@ -943,6 +971,7 @@ export interface PodCertificateProjection {
   keyType: string;
   maxExpirationSeconds?: number;
   signerName: string;
+  user?: number;
   userAnnotations?: Record<string, string>;
 }
 
@@ -1028,6 +1057,7 @@ export interface PodSpec {
   dnsPolicy?: "ClusterFirst" | "ClusterFirstWithHostNet" | "Default" | "None";
   enableServiceLinks?: boolean;
   ephemeralContainers?: EphemeralContainer[];
+  evictionResponders?: EvictionResponder[];
   hostAliases?: HostAlias[];
   hostIPC?: boolean;
   hostNetwork?: boolean;
@@ -1041,6 +1071,7 @@ export interface PodSpec {
   nodeSelector?: Record<string, string>;
   os?: PodOS;
   overhead?: Record<string, Quantity>;
+  podNetwork?: "Default" | "Isolated";
   preemptionPolicy?: "Never" | "PreemptLowerPriority";
   priority?: number;
   priorityClassName?: string;
@@ -1071,11 +1102,11 @@ export interface PodStatus {
   containerStatuses?: ContainerStatus[];
   ephemeralContainerStatuses?: ContainerStatus[];
   extendedResourceClaimStatus?: PodExtendedResourceClaimStatus;
+  extraNodeAllocatableResources?: ExtraNodeAllocatableResource[];
   hostIP?: string;
   hostIPs?: HostIP[];
   initContainerStatuses?: ContainerStatus[];
   message?: string;
-  nodeAllocatableResourceClaimStatuses?: NodeAllocatableResourceClaimStatus[];
   nominatedNodeName?: string;
   observedGeneration?: number;
   phase?: "Failed" | "Pending" | "Running" | "Succeeded" | "Unknown";
@@ -1088,6 +1119,8 @@ export interface PodStatus {
   resourceClaimStatuses?: PodResourceClaimStatus[];
   resources?: ResourceRequirements;
   startTime?: string | null;
+  volumeStatuses?: PodVolumeStatus[];
+  nodeAllocatableResourceClaimStatuses?: NodeAllocatableResourceClaimStatus[]; // Compatible with v1.36.3
 }
 
 export interface PodTemplate {
@@ -1100,6 +1133,12 @@ export interface PodTemplate {
 export interface PodTemplateSpec {
   metadata: ObjectMeta;
   spec: PodSpec;
+}
+
+export interface PodVolumeStatus {
+  healthStatus?: VolumeHealthStatus;
+  hostPhase?: "HostMounted" | "Pending" | "Unmounting";
+  name: string;
 }
 
 export interface PortStatus {
@@ -1134,6 +1173,7 @@ export interface Probe {
 
 export interface ProjectedVolumeSource {
   defaultMode?: number;
+  defaultUser?: number;
   sources?: VolumeProjection[] | null;
 }
 
@@ -1259,12 +1299,12 @@ export interface ScaleIOPersistentVolumeSource {
   gateway: string;
   protectionDomain?: string;
   readOnly?: boolean;
-  secretRef: SecretReference | null;
+  secretRef: SecretReference | null; // Compatible with v1.36.3
   sslEnabled?: boolean;
   storageMode?: string;
   storagePool?: string;
   system: string;
-  volumeName?: string;
+  volumeName?: string; // Compatible with v1.36.3
 }
 
 export interface ScaleIOVolumeSource {
@@ -1272,12 +1312,12 @@ export interface ScaleIOVolumeSource {
   gateway: string;
   protectionDomain?: string;
   readOnly?: boolean;
-  secretRef: LocalObjectReference | null;
+  secretRef: LocalObjectReference | null; // Compatible with v1.36.3
   sslEnabled?: boolean;
   storageMode?: string;
   storagePool?: string;
   system: string;
-  volumeName?: string;
+  volumeName?: string; // Compatible with v1.36.3
 }
 
 export interface ScopeSelector {
@@ -1292,7 +1332,8 @@ export interface ScopedResourceSelectorRequirement {
 
 export interface SeccompProfile {
   localhostProfile?: string;
-  type: "Localhost" | "RuntimeDefault" | "Unconfined";
+  oci?: SecurityProfileOCI;
+  type: "Localhost" | "OCI" | "RuntimeDefault" | "Unconfined";
 }
 
 export interface Secret {
@@ -1329,6 +1370,7 @@ export interface SecretReference {
 
 export interface SecretVolumeSource {
   defaultMode?: number;
+  defaultUser?: number;
   items?: KeyToPath[];
   optional?: boolean;
   secretName?: string;
@@ -1338,6 +1380,7 @@ export interface SecurityContext {
   allowPrivilegeEscalation?: boolean;
   appArmorProfile?: AppArmorProfile;
   capabilities?: Capabilities;
+  cgroupOptions?: CgroupOptions;
   privileged?: boolean;
   procMount?: "Default" | "Unmasked";
   readOnlyRootFilesystem?: boolean;
@@ -1347,6 +1390,16 @@ export interface SecurityContext {
   seLinuxOptions?: SELinuxOptions;
   seccompProfile?: SeccompProfile;
   windowsOptions?: WindowsSecurityContextOptions;
+}
+
+export interface SecurityProfileOCI {
+  baseProfile?: SecurityProfileOCIBase;
+  ref: string;
+}
+
+export interface SecurityProfileOCIBase {
+  localhostProfile?: string;
+  type: "Localhost" | "RuntimeDefault";
 }
 
 export interface Service {
@@ -1370,6 +1423,7 @@ export interface ServiceAccountTokenProjection {
   audience?: string;
   expirationSeconds?: number;
   path: string;
+  user?: number;
 }
 
 export interface ServicePort {
@@ -1422,7 +1476,7 @@ export interface StorageOSPersistentVolumeSource {
   fsType?: string;
   readOnly?: boolean;
   secretRef?: ObjectReference;
-  volumeName?: string;
+  volumeName?: string; // Compatible with v1.36.3
   volumeNamespace?: string;
 }
 
@@ -1430,7 +1484,7 @@ export interface StorageOSVolumeSource {
   fsType?: string;
   readOnly?: boolean;
   secretRef?: LocalObjectReference;
-  volumeName?: string;
+  volumeName?: string; // Compatible with v1.36.3
   volumeNamespace?: string;
 }
 
@@ -1548,7 +1602,19 @@ export interface VolumeDevice {
   name: string;
 }
 
+export interface VolumeHealthCondition {
+  message?: string;
+  reason: string;
+  status: "DataLoss" | "Degraded" | "Healthy" | "Inaccessible" | "Unknown";
+}
+
+export interface VolumeHealthStatus {
+  healthConditions?: VolumeHealthCondition[];
+  lastTransitionTime?: string | null;
+}
+
 export interface VolumeMount {
+  bindMountOptions?: string[];
   mountPath: string;
   mountPropagation?: "Bidirectional" | "HostToContainer" | "None";
   name: string;
@@ -1567,7 +1633,7 @@ export interface VolumeMountStatus {
 }
 
 export interface VolumeNodeAffinity {
-  required?: NodeSelector;
+  required?: NodeSelector; // Compatible with v1.36.3
 }
 
 export interface VolumeProjection {
@@ -1605,4 +1671,10 @@ export interface WindowsSecurityContextOptions {
   gmsaCredentialSpecName?: string;
   hostProcess?: boolean;
   runAsUserName?: string;
+}
+
+export interface NodeAllocatableResourceClaimStatus { // Compatible with v1.36.3
+  containers?: string[];
+  resourceClaimName: string;
+  resources: Record<string, Quantity> | null;
 }

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { EventSource, ObjectReference } from "../core/v1.ts";
 import type { ObjectMeta } from "../meta/v1.ts";
@@ -7,20 +7,20 @@ export interface Event {
   apiVersion: "events.k8s.io/v1";
   kind: "Event";
   metadata: ObjectMeta;
-  action?: string;
+  action?: string; // Compatible with v1.36.3
   deprecatedCount?: number;
   deprecatedFirstTimestamp?: string | null;
   deprecatedLastTimestamp?: string | null;
   deprecatedSource?: EventSource;
   eventTime: string | null;
   note?: string;
-  reason?: string;
+  reason?: string; // Compatible with v1.36.3
   regarding?: ObjectReference;
   related?: ObjectReference;
-  reportingController?: string;
-  reportingInstance?: string;
+  reportingController?: string; // Compatible with v1.36.3
+  reportingInstance?: string; // Compatible with v1.36.3
   series?: EventSeries;
-  type?: string;
+  type?: string; // Compatible with v1.36.3
 }
 
 export interface EventSeries {

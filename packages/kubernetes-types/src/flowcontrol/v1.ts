@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { ObjectMeta } from "../meta/v1.ts";
 
@@ -24,7 +24,7 @@ export interface FlowSchemaCondition {
   message?: string;
   reason?: string;
   status?: string;
-  type?: string;
+  type?: string; // Compatible with v1.36.3
 }
 
 export interface FlowSchemaSpec {
@@ -50,7 +50,7 @@ export interface LimitResponse {
 export interface LimitedPriorityLevelConfiguration {
   borrowingLimitPercent?: number;
   lendablePercent?: number;
-  limitResponse?: LimitResponse;
+  limitResponse?: LimitResponse; // Compatible with v1.36.3
   nominalConcurrencyShares?: number | null;
 }
 
@@ -78,7 +78,7 @@ export interface PriorityLevelConfigurationCondition {
   message?: string;
   reason?: string;
   status?: string;
-  type?: string;
+  type?: string; // Compatible with v1.36.3
 }
 
 export interface PriorityLevelConfigurationReference {

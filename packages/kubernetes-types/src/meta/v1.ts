@@ -1,10 +1,10 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 export type * from "./write-options.ts";
 
 export interface Condition {
   lastTransitionTime: string | null;
-  message: string;
+  message: string; // Compatible with v1.36.3
   observedGeneration?: number;
   reason: string;
   status: string;
@@ -27,6 +27,11 @@ export interface FieldSelectorRequirement {
   key: string;
   operator: string;
   values?: string[];
+}
+
+export interface GroupResource {
+  group: string;
+  resource: string;
 }
 
 export type IntOrString = string | number;

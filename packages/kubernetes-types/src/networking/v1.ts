@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { TypedLocalObjectReference } from "../core/v1.ts";
 import type { Condition, IntOrString, LabelSelector, ObjectMeta } from "../meta/v1.ts";
@@ -58,7 +58,7 @@ export interface IngressClassParametersReference {
 }
 
 export interface IngressClassSpec {
-  controller?: string;
+  controller?: string; // Compatible with v1.36.3
   parameters?: IngressClassParametersReference;
 }
 
@@ -74,8 +74,8 @@ export interface IngressLoadBalancerStatus {
 
 export interface IngressPortStatus {
   error?: string;
-  port: number;
-  protocol: "SCTP" | "TCP" | "UDP";
+  port: number; // Compatible with v1.36.3
+  protocol: "SCTP" | "TCP" | "UDP"; // Compatible with v1.36.3
 }
 
 export interface IngressRule {

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate types`. Do not edit.
 
 import type { NodeSelector } from "../core/v1.ts";
 import type { Condition, ObjectMeta, Quantity } from "../meta/v1.ts";

@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { NodeSelector } from "../core/v1.ts";
 import type { Condition, ObjectMeta, Quantity } from "../meta/v1.ts";
@@ -40,12 +40,27 @@ export interface CapacityRequirements {
 }
 
 export interface Counter {
+  consumptionPolicy?: CapacityRequestPolicy;
   value: Quantity;
+}
+
+export interface CounterRequirement {
+  value?: Quantity;
+  valueFrom?: CounterValueFrom;
 }
 
 export interface CounterSet {
   counters: Record<string, Counter> | null;
   name: string;
+}
+
+export interface CounterSetConsumption {
+  counterSet: string;
+  counters: Record<string, Quantity> | null;
+}
+
+export interface CounterValueFrom {
+  capacityName: string;
 }
 
 export interface Device {
@@ -58,10 +73,11 @@ export interface Device {
   capacity?: Record<string, DeviceCapacity>;
   consumesCounters?: DeviceCounterConsumption[];
   name: string;
-  nodeAllocatableResourceMappings?: Record<string, NodeAllocatableResourceMapping>;
+  nodeAllocatableResources?: Record<string, NodeAllocatableResource>;
   nodeName?: string;
   nodeSelector?: NodeSelector;
   taints?: DeviceTaint[];
+  nodeAllocatableResourceMappings?: Record<string, NodeAllocatableResourceMapping>; // Compatible with v1.36.3
 }
 
 export interface DeviceAllocationConfiguration {
@@ -116,6 +132,7 @@ export interface DeviceClassConfiguration {
 export interface DeviceClassSpec {
   config?: DeviceClassConfiguration[];
   extendedResourceName?: string;
+  extendedResourceRequest?: ExtendedResourceRequest;
   selectors?: DeviceSelector[];
 }
 
@@ -126,8 +143,14 @@ export interface DeviceConstraint {
 }
 
 export interface DeviceCounterConsumption {
+  compatibilityGroups?: string[];
   counterSet: string;
-  counters: Record<string, Counter> | null;
+  counters: Record<string, Counter> | null; // Compatible with v1.36.3
+}
+
+export interface DeviceDerivedAttribute {
+  expression: string;
+  name: string;
 }
 
 export interface DeviceRequest {
@@ -141,11 +164,13 @@ export interface DeviceRequestAllocationResult {
   bindingConditions?: string[];
   bindingFailureConditions?: string[];
   consumedCapacity?: Record<string, Quantity>;
+  consumedCounters?: CounterSetConsumption[];
   device: string;
   driver: string;
   pool: string;
   request: string;
   shareID?: string;
+  skipNodeOperations?: ("*" | "NodePrepareResources" | "NodeUnprepareResources")[];
   tolerations?: DeviceToleration[];
 }
 
@@ -157,6 +182,7 @@ export interface DeviceSubRequest {
   allocationMode?: "All" | "ExactCount";
   capacity?: CapacityRequirements;
   count?: number;
+  derivedAttributes?: DeviceDerivedAttribute[];
   deviceClassName: string;
   name: string;
   selectors?: DeviceSelector[];
@@ -188,6 +214,7 @@ export interface DeviceTaintRuleStatus {
 }
 
 export interface DeviceTaintSelector {
+  all?: boolean;
   device?: string;
   driver?: string;
   pool?: string;
@@ -206,9 +233,14 @@ export interface ExactDeviceRequest {
   allocationMode?: "All" | "ExactCount";
   capacity?: CapacityRequirements;
   count?: number;
+  derivedAttributes?: DeviceDerivedAttribute[];
   deviceClassName: string;
   selectors?: DeviceSelector[];
   tolerations?: DeviceToleration[];
+}
+
+export interface ExtendedResourceRequest {
+  capacity?: CapacityRequirements;
 }
 
 export interface NetworkDeviceData {
@@ -217,9 +249,20 @@ export interface NetworkDeviceData {
   ips?: string[];
 }
 
-export interface NodeAllocatableResourceMapping {
-  allocationMultiplier?: Quantity;
+export interface NodeAllocatableMapping {
   capacityKey?: string;
+  capacityMultiplier?: Quantity;
+  deviceMultiplier?: Quantity;
+}
+
+export interface NodeAllocatableOverhead {
+  perContainer?: Quantity;
+  perPod?: Quantity;
+}
+
+export interface NodeAllocatableResource {
+  mapping?: NodeAllocatableMapping;
+  overhead?: NodeAllocatableOverhead;
 }
 
 export interface OpaqueDeviceConfiguration {
@@ -283,7 +326,14 @@ export interface ResourceSliceSpec {
   driver: string;
   nodeName?: string;
   nodeSelector?: NodeSelector;
+  partitionTypeAttribute?: string;
   perDeviceNodeSelection?: boolean;
   pool: ResourcePool;
   sharedCounters?: CounterSet[];
+  skipNodeOperations?: ("*" | "NodePrepareResources" | "NodeUnprepareResources")[];
+}
+
+export interface NodeAllocatableResourceMapping { // Compatible with v1.36.3
+  allocationMultiplier?: Quantity;
+  capacityKey?: string;
 }

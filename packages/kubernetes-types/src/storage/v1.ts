@@ -1,4 +1,4 @@
-// Generated from the OpenAPI of kube-apiserver v1.36.3 by `npm run generate:types`. Do not edit.
+// Generated from the OpenAPI of kube-apiserver v1.38.0 by `npm run generate types`. Do not edit.
 
 import type { PersistentVolumeSpec, TopologySelectorTerm } from "../core/v1.ts";
 import type { LabelSelector, ObjectMeta, Quantity } from "../meta/v1.ts";
@@ -29,6 +29,7 @@ export interface CSINode {
   kind: "CSINode";
   metadata: ObjectMeta;
   spec: CSINodeSpec;
+  status?: CSINodeStatus;
 }
 
 export interface CSINodeDriver {
@@ -38,8 +39,18 @@ export interface CSINodeDriver {
   topologyKeys?: string[] | null;
 }
 
+export interface CSINodeDriverRegistration {
+  name: string;
+  nodeID: string;
+}
+
 export interface CSINodeSpec {
-  drivers: CSINodeDriver[] | null;
+  driverRegistrations?: CSINodeDriverRegistration[];
+  drivers: CSINodeDriver[] | null; // Compatible with v1.36.3
+}
+
+export interface CSINodeStatus {
+  storageHealth?: StorageHealth[];
 }
 
 export interface CSIStorageCapacity {
@@ -65,8 +76,22 @@ export interface StorageClass {
   volumeBindingMode?: "Immediate" | "WaitForFirstConsumer";
 }
 
+export interface StorageHealth {
+  healthConditions?: StorageHealthCondition[];
+  name: string;
+}
+
+export interface StorageHealthCondition {
+  accessMode?: "ReadOnlyMany" | "ReadWriteMany" | "ReadWriteOnce" | "ReadWriteOncePod";
+  lastTransitionTime?: string | null;
+  message?: string;
+  reason: string;
+  status: "StorageDegraded" | "StorageHealthUnknown" | "StorageHealthy" | "StorageUnreachable";
+  volumeMode?: "Block" | "Filesystem";
+}
+
 export interface TokenRequest {
-  audience: string;
+  audience: string; // Compatible with v1.36.3
   expirationSeconds?: number;
 }
 
@@ -91,7 +116,7 @@ export interface VolumeAttachmentSpec {
 
 export interface VolumeAttachmentStatus {
   attachError?: VolumeError;
-  attached: boolean;
+  attached: boolean; // Compatible with v1.36.3
   attachmentMetadata?: Record<string, string>;
   detachError?: VolumeError;
 }
@@ -101,7 +126,7 @@ export interface VolumeAttributesClass {
   kind: "VolumeAttributesClass";
   metadata: ObjectMeta;
   driverName: string;
-  parameters?: Record<string, string>;
+  parameters?: Record<string, string>; // Compatible with v1.36.3
 }
 
 export interface VolumeError {

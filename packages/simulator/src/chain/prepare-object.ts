@@ -13,23 +13,28 @@ import { findCrdVersion } from "../defaults/schema-defaults.ts";
 import { addEmptyFields, getShapes } from "../defaults/shapes.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "../objects/unstructured.ts";
+import { setPodLevelResources } from "./pod-level-resources.ts";
 import { getQosClass } from "./qos-class.ts";
 import { toValidatingRequest } from "./validating-request.ts";
 
 /** The built-in kinds that have a `metadata.generation`. All custom resources have one. */
 const KINDS_WITH_GENERATION = new Set([
+  "ClusterTrustBundle",
   "CronJob",
   "CustomResourceDefinition",
   "DaemonSet",
   "Deployment",
   "DeviceClass",
+  "DeviceTaintRule",
   "EndpointSlice",
   "FlowSchema",
+  "HorizontalPodAutoscaler",
   "Ingress",
   "IngressClass",
   "Job",
   "NetworkPolicy",
   "Pod",
+  "PodCertificateRequest",
   "PodDisruptionBudget",
   "PodTemplate",
   "PriorityClass",
@@ -92,6 +97,7 @@ function setNextGeneration(object: Fields, oldObject: AdmissionObject): void {
 /** Functions that make the API server's changes to a new object, by API version and kind. */
 const PREPARE_FOR_CREATE: Readonly<Record<string, (object: Fields, spec: Fields) => void>> = {
   "v1 Pod"(pod, spec) {
+    setPodLevelResources(spec);
     pod["status"] = {
       phase: "Pending",
       ...("schedulingGates" in spec && {

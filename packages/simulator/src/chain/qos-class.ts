@@ -6,7 +6,10 @@ import { asObject, getPath } from "../objects/unstructured.ts";
 export function getQosClass(pod: unknown): "BestEffort" | "Burstable" | "Guaranteed" {
   const spec = asObject(getPath(pod, "spec"));
   // Pod-level resources take precedence over those of the containers.
-  const owners = spec["resources"] ? [spec] : getContainers(spec);
+  const hasOwnResources = ["requests", "limits"].some((kind) =>
+    ["cpu", "memory"].some((name) => getPath(spec, "resources", kind, name) !== undefined),
+  );
+  const owners = hasOwnResources ? [spec] : getContainers(spec);
   const amounts = owners.flatMap(({ resources }) =>
     ["cpu", "memory"].map((name) => ({
       request: parseQuantity(getPath(resources, "requests", name)) ?? 0,

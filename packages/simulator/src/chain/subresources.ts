@@ -19,6 +19,7 @@ const KEPT_FIELDS: Readonly<Record<string, readonly string[]>> = {
     "spec.containers.*.resizePolicy",
     "spec.initContainers.*.resources",
     "spec.initContainers.*.resizePolicy",
+    "spec.volumes.*.emptyDir.sizeLimit",
   ],
   scale: ["spec.replicas"],
 };
@@ -26,10 +27,14 @@ const KEPT_FIELDS: Readonly<Record<string, readonly string[]>> = {
 /** The built-in resources whose `status` subresource changes no metadata, like that of a custom resource. */
 const WITH_FIXED_METADATA = new Set([
   "apiservices",
+  "csinodes",
+  "devicetaintrules",
   "flowschemas",
+  "podcertificaterequests",
   "prioritylevelconfigurations",
   "resourceclaims",
   "servicecidrs",
+  "storageversionmigrations",
   "volumeattachments",
 ]);
 

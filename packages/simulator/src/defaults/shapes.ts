@@ -33,8 +33,8 @@ const ROUNDED_DECIMALS = 3;
 /** The types whose maps of quantities keep their precision. The API server rounds all others up to thousandths. */
 const UNROUNDED_TYPES = new Set([
   "CapacityRequirements",
+  "CounterSetConsumption",
   "DeviceRequestAllocationResult",
-  "NodeAllocatableResourceClaimStatus",
   "Overhead",
 ]);
 

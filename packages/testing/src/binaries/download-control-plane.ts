@@ -21,12 +21,12 @@ const OFFICIAL_RELEASES = {
  * `envtest-releases.yaml` has the checksums, and `hack/envtest/_matrix` has the version of etcd.
  */
 export const envtestRelease: { versions: ControlPlaneVersions; sha512ByArch: Record<string, string> } = {
-  versions: { kubernetes: "1.36.2", etcd: "3.6.8" },
+  versions: { kubernetes: "1.38.0", etcd: "3.7.3" },
   sha512ByArch: {
     amd64:
-      "b4fe9f973cd1992e3880f8b230ed32c0c243b83371591e3e3315f4404df2cdbef8ee94eeb9bb245b7e5feb987d5c4a76c43e0877654ab73f00d7bbc2b9984514",
+      "ff557edce4d782b0abdff6537c2f236be762ee28c2c7b61c8db45567f16556e5a1d3caaf37769be8c9d23d7d98e29e91d85d7b346d3640f203d9639034cb3083",
     arm64:
-      "9278f9e5af556b2f1f2d139769c1f0d717c7b4426917fdebdba898bcb725a916e4910d6160886194ff9be9589ea7c5c32c2b8ae0754703874b7c8ba8ddfc41ce",
+      "5b44d798b84c05793e8bf805876dbbe959de8a2ce843b1ff42e6ae1f0dd756d3e41abd84838f94f83d28f1a95f353ac4ad4ac399116abd0ab7308e05a7cbb31b",
   },
 };
 

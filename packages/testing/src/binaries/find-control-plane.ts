@@ -9,7 +9,7 @@ import { getPlatform } from "./platform.ts";
 import { openRecentFailures, type RecentFailures } from "./recent-failures.ts";
 
 /** The Kubernetes and etcd releases with which Gatewright is tested. @internal */
-export const controlPlaneVersions: ControlPlaneVersions = { kubernetes: "1.36.3", etcd: "3.6.8" };
+export const controlPlaneVersions: ControlPlaneVersions = { kubernetes: "1.38.0", etcd: "3.7.5" };
 
 /** The releases that are installed from conda-forge, which gets new releases later. */
 const condaVersions: ControlPlaneVersions = { kubernetes: "1.34.3", etcd: "3.4.16" };

@@ -10,6 +10,11 @@ export interface GoField {
   readonly options: readonly string[];
 }
 
+/** The packages whose schemas are still named after their former location. */
+const MOVED_PACKAGES: Readonly<Record<string, string>> = {
+  "apiextensions-apiserver.pkg.apis.apiextensions.v1": "apiextensions-api.pkg.apis.apiextensions.v1",
+};
+
 /** Returns a function that reads a schema's fields from the Go source of this Kubernetes version. Needs `go`. */
 export function createGoLookup(gitVersion: string): (schemaName: string) => Map<string, GoField> {
   const moduleFolders = new Map<string, string>();
@@ -21,7 +26,7 @@ export function createGoLookup(gitVersion: string): (schemaName: string) => Map<
     return (JSON.parse(json) as { Dir: string }).Dir;
   };
   const readPackage = (packageName: string) => {
-    const [module = "", ...path] = packageName.split(".");
+    const [module = "", ...path] = (MOVED_PACKAGES[packageName] ?? packageName).split(".");
     const folder = join(moduleFolders.getOrInsertComputed(module, downloadModule), ...path);
     const files = readdirSync(folder).filter((file) => file.endsWith(".go") && !/generated|_test/.test(file));
     return files.map((file) => readFileSync(join(folder, file), "utf8")).join("\n");

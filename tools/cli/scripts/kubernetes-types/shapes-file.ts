@@ -90,7 +90,7 @@ function createNameLookup(
 
 function formatShapes(gitVersion: string, fieldsByType: ReadonlyMap<string, string>): string {
   const types = [...fieldsByType].map(([name, fields]) => `  "${name}": { ${fields} },\n`);
-  return `// Generated from the OpenAPI and the Go source of Kubernetes ${gitVersion} by \`npm run generate:types\`. Do not edit.
+  return `// Generated from the OpenAPI and the Go source of Kubernetes ${gitVersion} by \`npm run generate types\`. Do not edit.
 
 /**
  * The fields of each type. \`[]\` is a list, \`{}\` a map, and \`*\` a pointer. Go writes a field with \`always\` even if it is

@@ -1,23 +1,26 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { keepCompatible } from "./keep-compatible.ts";
 import { generateKindsFile } from "./kinds-file.ts";
 import type { ServedApi } from "./openapi.ts";
 import { generateSchemaFiles } from "./schema-files.ts";
+
+export const TYPES_FOLDER = join(import.meta.dirname, "../../../../packages/kubernetes-types/src");
 
 const HEADER_PREFIX = "// Generated from the OpenAPI of kube-apiserver ";
 
 // Types that are not the object of any resource, but that reviews, responses and types of CRDs use.
 const META_TYPES = ["Condition", "DeleteOptions", "LabelSelector", "ListMeta", "Status"];
 
-/** Returns the text of every generated file, by path below `src`. */
-export function generateFiles(api: ServedApi): Map<string, string> {
+/** Returns the text of every generated file, by path below `src`. The result is compatible with `published`. */
+export function generateFiles(api: ServedApi, published: ReadonlyMap<string, string>): Map<string, string> {
   const kinds = generateKindsFile(api);
   const roots = [...kinds.schemaNames, ...META_TYPES.map((name) => `io.k8s.apimachinery.pkg.apis.meta.v1.${name}`)];
-  const header = `${HEADER_PREFIX}${api.gitVersion} by \`npm run generate:types\`. Do not edit.\n\n`;
+  const header = `${HEADER_PREFIX}${api.gitVersion} by \`npm run generate types\`. Do not edit.\n\n`;
   const files = [...generateSchemaFiles(api.schemas, roots)].map(
     ([module, text]) => [`${module}.ts`, header + text] as const,
   );
-  return new Map([...files.toSorted(([a], [b]) => (a < b ? -1 : 1)), ["kinds.ts", header + kinds.text]]);
+  return keepCompatible(new Map([...files, ["kinds.ts", header + kinds.text]]), published);
 }
 
 /** Reads the generated files in `folder`, in the format of `generateFiles`. */

@@ -1,5 +1,5 @@
 import { type AdmissionRequest, builtinResources, type KubernetesObject } from "@gatewright/core";
-import { createRequest, getPlural, isExempt } from "@gatewright/core/k8s";
+import { createRequest, getPlural, isExempt, KUBERNETES_VERSION } from "@gatewright/core/k8s";
 import { ALLOWED, type Reviewer } from "@gatewright/core/review";
 import { applyDefaults, asKubernetesObject, createAdmissionChain, indexClusterObjects } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
@@ -186,7 +186,7 @@ describe("the objects that webhooks get from the simulator, compared with a real
     let schemas: ReadonlyMap<string, Schema>;
     before(async function () {
       // Other versions have other fields.
-      if (!plane.version.startsWith("v1.36.")) this.skip();
+      if (!plane.version.startsWith(`v${KUBERNETES_VERSION}.`)) this.skip();
       ({ schemas } = await readServedApi(async (path) => JSON.parse((await plane.request(path)).text)));
       recorder = await recordRequests(plane);
     });

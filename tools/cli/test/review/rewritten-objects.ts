@@ -120,6 +120,28 @@ export const rewrittenObjects: Readonly<Record<string, KubernetesObject>> = {
       resources: { requests: { cpu, memory: "1.1Gi" } },
     })),
   }),
+  "Pod-level limits that default to the containers' or to the request": createPod({
+    resources: { requests: { memory: "1Gi" } },
+    containers: ["a", "b"].map((name) => ({
+      ...container,
+      name,
+      resources: { limits: { cpu: "300m", memory: "64Mi", "hugepages-2Mi": "2Mi" } },
+    })),
+  }),
+  "Pod-level requests beside a container without limits": createPod({
+    resources: { requests: { memory: "1Gi" } },
+    initContainers: [{ ...container, name: "init" }],
+    containers: [{ ...container, resources: { limits: { cpu: "300m" } } }],
+  }),
+  "empty Pod-level resources": createPod({
+    resources: {},
+    containers: [{ ...container, resources: { requests: { cpu: "300m" } } }],
+  }),
+  "HTTP probes and hooks": createPod({
+    containers: [
+      { ...container, startupProbe: { httpGet: { port: 80 } }, lifecycle: { preStop: { httpGet: { port: 80 } } } },
+    ],
+  }),
   "quantities in a resource list": createPod({
     containers: quantities.map((memory, index) => ({
       ...container,

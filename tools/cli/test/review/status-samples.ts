@@ -42,9 +42,25 @@ const others = Object.entries({
     signerName: "example.com/a",
     usages: ["client auth"],
   },
+  "certificates.k8s.io/v1 PodCertificateRequest": {
+    stubPKCS10Request: CERTIFICATE_REQUEST.replaceAll(/^-.*|\n/gm, ""),
+    signerName: "example.com/a",
+    podName: "a",
+    podUID: "1",
+    serviceAccountName: "a",
+    serviceAccountUID: "1",
+    nodeName: "a",
+    nodeUID: "1",
+  },
   "networking.k8s.io/v1 ServiceCIDR": { cidrs: ["192.0.2.0/24"] },
+  "resource.k8s.io/v1 DeviceTaintRule": {
+    deviceSelector: { driver: "example.com" },
+    taint: { key: "a", effect: "None" },
+  },
   "resource.k8s.io/v1 ResourceClaim": { devices: { requests: [{ name: "a", exactly: { deviceClassName: "a" } }] } },
+  "storage.k8s.io/v1 CSINode": { drivers: [] },
   "storage.k8s.io/v1 VolumeAttachment": { attacher: "a", nodeName: "a", source: { persistentVolumeName: "a" } },
+  "storagemigration.k8s.io/v1 StorageVersionMigration": { resource: { group: "example.org", resource: "things" } },
 }).map(([type, spec]) => {
   const [apiVersion = "", kind = ""] = type.split(" ");
   return { apiVersion, kind, metadata: { name: NAMES[kind] ?? "a" }, spec };

@@ -4,7 +4,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse, parseAllDocuments } from "yaml";
-import { useChartRenderer } from "../../../test/chart-renderer.ts";
+import { describeWithHelm } from "../../../test/chart-renderer.ts";
 import {
   bareInstallation,
   fullInstallation,
@@ -41,8 +41,7 @@ function flatten(value: unknown, path = ""): string[] {
 const parseObjects = (text: string) => parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
 const byKind = (objects: readonly { kind: string }[]) => objects.map((object) => ({ [object.kind]: object }));
 
-describe("the values of a Helm chart", () => {
-  const { helm, write, render, rejection } = useChartRenderer();
+describeWithHelm("the values of a Helm chart", ({ helm, write, render, rejection }, major) => {
   const createFolder = () => mkdtemp(join(dirname(write(bareInstallation)), "folder-"));
 
   /** Returns the lines that values add to the rendered objects, and those that they remove. */
@@ -172,7 +171,7 @@ describe("the values of a Helm chart", () => {
     });
 
     it("installs and upgrades under an alias, with the examples in values.yaml", async () => {
-      const plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+      const plane = await useControlPlane(`${import.meta.filename} ${major}`, { controllerManager: false });
       const text = await readFile(join(write(plainInstallation), "values.yaml"), "utf8");
       // Examples are the indented comments.
       const { dependencies, ...examples } = parse(text.match(/(?<=^# {3}).*/gm)?.join("\n") ?? "");
