@@ -37,6 +37,15 @@ export const builtinTypes: Readonly<Record<string, string>> = {
   VolumeMount: toItemType(CONTAINER, "volumeMounts"),
 };
 
+/** Fields that our types require, but a copy in a CRD needn't. Without these exceptions, no PodSpec would be recognized. */
+const OPTIONAL_IN_CRDS: Readonly<Record<string, string>> = {
+  PersistentVolumeClaimTemplate: "metadata",
+  // Optional in Kubernetes 1.38, although Go always writes them.
+  Condition: "message",
+  ISCSIVolumeSource: "lun",
+  ScaleIOVolumeSource: "secretRef",
+};
+
 type Fields = ReadonlyMap<string, { readonly type: string; readonly optional: boolean }>;
 
 /** The fields of the interfaces in `@gatewright/kubernetes-types`, by interface name. */
@@ -88,7 +97,7 @@ function hasType(schema: Schema, type: string): boolean {
   const valueType = /^Record<string, (.+)>$/.exec(type)?.[1];
   if (valueType !== undefined) return hasMemberType(schema.additionalProperties, valueType);
   const fields = interfaces.get(type);
-  if (fields !== undefined) return hasFields(schema, fields);
+  if (fields !== undefined) return hasFields(schema, fields, OPTIONAL_IN_CRDS[type]);
   // Accept a plain string for a union of literals, because controller-gen omits most enums of Kubernetes.
   const isStringUnion = type.includes('"');
   if (isStringUnion) return schema.type === "string";
@@ -99,12 +108,10 @@ function hasMemberType(schema: Schema | boolean | undefined, type: string): bool
   return typeof schema === "object" && schema.nullable !== true && hasType(schema, type);
 }
 
-function hasFields(schema: Schema, fields: Fields): boolean {
+function hasFields(schema: Schema, fields: Fields, exemptField: string | undefined): boolean {
   if (schema.type !== "object" || schema.additionalProperties || schema["x-kubernetes-preserve-unknown-fields"]) {
     return false;
   }
-  // No CRD requires the metadata of an ephemeral volume. Without this exception, no PodSpec would be recognized.
-  const exemptField = fields === interfaces.get("PersistentVolumeClaimTemplate") ? "metadata" : undefined;
   const { properties = {} } = schema;
   return (
     Object.keys(properties).length === fields.size &&
