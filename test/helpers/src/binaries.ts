@@ -91,7 +91,7 @@ function getHelmSet(version: string): BinarySet {
   ].join(" ");
   return {
     version,
-    cost: "1 to 3 minutes on two cores, 300 MB of modules, a binary of 70 MB",
+    cost: "up to 4 minutes on two cores, 300 MB of modules, a binary of 80 MB",
     binaries: { helm: { module: "helm", package: `${root}/cmd/helm`, ldflags } },
   };
 }
