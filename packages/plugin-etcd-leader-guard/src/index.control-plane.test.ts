@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
-import { type EtcdCluster, type EtcdMember } from "@gatewright/test-helpers";
+import type { EtcdCluster, EtcdMember } from "@gatewright/test-helpers";
 import { createFakeCluster } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
