@@ -33,12 +33,12 @@ export function describeWithHelm(title: string, declareTests: (renderer: ChartRe
 }
 
 /** Prepares helm for all tests of the surrounding `describe`. */
-function useChartRenderer(release: "helm" | "helm3"): ChartRenderer {
+function useChartRenderer(binaryName: "helm" | "helm3"): ChartRenderer {
   let binary: string;
   let folder: string | undefined;
   let chartCount = 0;
   before(async function () {
-    binary = await requireBinary(this, release);
+    binary = await requireBinary(this, binaryName);
     folder = mkdtempSync(join(tmpdir(), "gatewright-helm-"));
   });
   after(() => {
