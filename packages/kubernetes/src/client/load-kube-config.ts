@@ -1,5 +1,5 @@
 import "../load-undici.ts";
-import type { IncomingHttpHeaders } from "node:http";
+import type { ClientRequest, IncomingHttpHeaders } from "node:http";
 import type { RequestOptions } from "node:https";
 import { isIP } from "node:net";
 import { KubeConfig, type RequestContext } from "@kubernetes/client-node";
@@ -56,14 +56,35 @@ class LoggedInKubeConfig extends KubeConfig {
     Object.assign(options, toTlsOptions(this.#server, tls), { headers });
     // This adds an agent for the proxy.
     await super.applyToHTTPSOptions(options);
-    if (options.agent) omitAddressFromSni(options.agent as TunnelAgent);
+    if (!options.agent) return;
+    const agent = options.agent as unknown as TunnelAgent;
+    omitAddressFromSni(agent);
+    acceptEarlyHandshake(agent);
   }
 }
 
-/** The members of hpagent's agent, which client-node uses for HTTP and HTTPS proxies. */
+type OnSocket = (error: Error | null, socket?: { _handle?: { hasPendingRead?: unknown } }) => void;
+
+/** The members of client-node's agents. Only hpagent's, for HTTP and HTTPS proxies, has the optional ones. */
 interface TunnelAgent {
+  createSocket(request: ClientRequest, options: RequestOptions, onSocket: OnSocket): void;
   proxy?: Pick<URL, "protocol" | "hostname" | "port" | "username" | "password">;
   proxyRequestOptions?: RequestOptions;
+}
+
+/**
+ * Node.js fails a request with "socket hang up" if its socket has unread data, which protects sockets that are reused.
+ * But a new tunnel has already begun its TLS handshake, whose answer can arrive first on a busy machine.
+ */
+function acceptEarlyHandshake(agent: TunnelAgent): void {
+  // Call the prototype's method, because client-node returns the same agent again.
+  const prototype = Object.getPrototypeOf(agent) as TunnelAgent;
+  agent.createSocket = (request, options, onSocket) => {
+    prototype.createSocket.call(agent, request, options, (error, socket) => {
+      if (socket?._handle) socket._handle.hasPendingRead = undefined;
+      onSocket(error, socket);
+    });
+  };
 }
 
 /** The agent always sends its proxy's `hostname` as SNI, where Node.js rejects an IP address. */

@@ -5,12 +5,6 @@ import { createServer as createHttpsServer, type ServerOptions } from "node:http
 import { type AddressInfo, connect, createServer as createTcpServer, type Server as TcpServer } from "node:net";
 import { type Duplex, pipeline } from "node:stream";
 
-/**
- * Delays the first response in a tunnel, as a network does. Node.js fails a request with "socket hang up" if an
- * agent's new socket already has unread data one tick later, which happens on loopback when the machine is busy.
- */
-const LATENCY_MS = 100;
-
 export const PROXY_LOGIN = { username: "me", password: "p@ss:word" };
 
 export interface Proxies {
@@ -26,8 +20,7 @@ export async function startProxies(tls: ServerOptions): Promise<Proxies> {
   const servers: TcpServer[] = [];
   const tunnel = (name: string, client: Duplex, port: number) => {
     used.add(name);
-    client.pause();
-    setTimeout(() => pipeline(client, connect(port, "127.0.0.1"), client, () => {}), LATENCY_MS);
+    pipeline(client, connect(port, "127.0.0.1"), client, () => {});
   };
   const listen = async (server: TcpServer) => {
     servers.push(server);

@@ -28,6 +28,12 @@ const requestOptions: RequestOptions = { method: "POST" };
 await config.applyToHTTPSOptions(requestOptions);
 const url = `${config.getCurrentCluster()?.server}/apis/authentication.k8s.io/v1/selfsubjectreviews`;
 const request = (url.startsWith("https:") ? httpsRequest : httpRequest)(url, requestOptions);
+// Stall as on a busy machine, so that the TLS handshake in a tunnel gets its answer before the request gets the socket.
+const onSocket = request.onSocket.bind(request);
+request.onSocket = (...args) => {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+  onSocket(...args);
+};
 request.setHeader("content-type", "application/json").end(JSON.stringify(review));
 const [response] = (await once(request, "response")) as [IncomingMessage];
 const ofPortForward = await json(response);
