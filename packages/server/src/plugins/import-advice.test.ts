@@ -12,7 +12,7 @@ describe("getImportAdvice(path, error)", () => {
   /** Imports each file in another process, because Node.js also prints warnings, and returns the advice by file. */
   async function advise(files: Record<string, string>, ...flags: string[]): Promise<Record<string, string>> {
     const cwd = await createFolder({ ...files, "package.json": '{ "type": "commonjs" }' });
-    const script = `import { getImportAdvice } from "${new URL("../../dist/plugins/import-advice.js", import.meta.url)}";
+    const script = `import { getImportAdvice } from "${new URL("../../dist/plugins/import-advice.js", import.meta.url).href}";
       const advice = {};
       for (const file of ${JSON.stringify(Object.keys(files))}) {
         await import("./" + file).catch((error) => (advice[file] = getImportAdvice(file, error)));
