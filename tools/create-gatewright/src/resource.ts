@@ -20,7 +20,7 @@ const builtinKinds: Readonly<Record<string, string>> = {
   "autoscaling/v1": "HorizontalPodAutoscaler",
   "autoscaling/v2": "HorizontalPodAutoscaler",
   "batch/v1": "CronJob Job",
-  "certificates.k8s.io/v1": "CertificateSigningRequest",
+  "certificates.k8s.io/v1": "CertificateSigningRequest ClusterTrustBundle PodCertificateRequest",
   "coordination.k8s.io/v1": "Lease",
   "discovery.k8s.io/v1": "EndpointSlice",
   "events.k8s.io/v1": "Event",
@@ -29,9 +29,10 @@ const builtinKinds: Readonly<Record<string, string>> = {
   "node.k8s.io/v1": "RuntimeClass",
   "policy/v1": "PodDisruptionBudget",
   "rbac.authorization.k8s.io/v1": "ClusterRole ClusterRoleBinding Role RoleBinding",
-  "resource.k8s.io/v1": "DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice",
+  "resource.k8s.io/v1": "DeviceClass DeviceTaintRule ResourceClaim ResourceClaimTemplate ResourceSlice",
   "scheduling.k8s.io/v1": "PriorityClass",
   "storage.k8s.io/v1": "CSIDriver CSINode CSIStorageCapacity StorageClass VolumeAttachment VolumeAttributesClass",
+  "storagemigration.k8s.io/v1": "StorageVersionMigration",
 };
 
 /** Built-in resources of Kubernetes, by names such as `apps/v1/deployments`. */
