@@ -5,6 +5,7 @@ import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { expect } from "chai";
+import { parse, stringify } from "yaml";
 import { withoutProgress } from "../../../../tools/cli/test/test-terminal.ts";
 
 /** The supported package managers, each with its command and the package that provides it. */
@@ -61,8 +62,13 @@ export class UsersMachine {
   async installManager(name: ManagerName): Promise<void> {
     await this.sh(`npm install --global ${MANAGERS[name].package}`, this.home);
     if (name !== "Yarn 4") return;
-    const scopes = `npmScopes:\n  gatewright:\n    npmRegistryServer: "${DEAD_REGISTRY}"\n`;
-    writeFiles(this.repository, { ".yarnrc.yml": scopes });
+    // Yarn 4 refuses releases that are less than a day old, so approve those that the clone has approved.
+    const { minimumReleaseAgeExclude } = parse(fs.readFileSync(join(CLONE_ROOT, "pnpm-workspace.yaml"), "utf8"));
+    const settings = {
+      npmScopes: { gatewright: { npmRegistryServer: DEAD_REGISTRY } },
+      npmPreapprovedPackages: minimumReleaseAgeExclude,
+    };
+    writeFiles(this.repository, { ".yarnrc.yml": stringify(settings) });
   }
 
   /** Starts a command in its own process group, as a terminal does. */
