@@ -1,3 +1,4 @@
+import type { AdmissionObject } from "@gatewright/core";
 import { parseQuantity, sumContainerResources } from "@gatewright/core/k8s";
 import { type Fields, getContainers } from "../defaults/fields.ts";
 import { asObject, getPath } from "../objects/unstructured.ts";
@@ -34,4 +35,16 @@ export function setPodLevelResources(spec: Fields): void {
   if (Object.keys(limits).length > 0) resources["limits"] = limits;
   if (Object.keys(requests).length > 0) resources["requests"] = requests;
   spec["resources"] = resources;
+}
+
+/**
+ * Returns a Pod with the Pod-level resources that it got when it was created, and any other object unchanged. Use it
+ * for both objects of an UPDATE, and for that of a DELETE.
+ * @internal
+ */
+export function withPodLevelResources(object: AdmissionObject): AdmissionObject {
+  if (object.apiVersion !== "v1" || object.kind !== "Pod" || !getPath(object, "spec", "resources")) return object;
+  const spec = { ...asObject(object["spec"]) };
+  setPodLevelResources(spec);
+  return { ...object, spec };
 }

@@ -27,6 +27,17 @@ describe("createSubjects", () => {
     expect(subject?.request.object).to.deep.include({ data });
   });
 
+  it("gives both Pods of an update the Pod-level requests that the API server has stored", () => {
+    const limits = { memory: "1Gi" };
+    const spec = { resources: { limits }, containers: [{ name: "a", image: "a" }] };
+    const objects = [{ object: { apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec } }];
+    const options = { objects, given: objects, namespace: "shop" };
+    const [subject] = createSubjects(options, createGivenCluster("gatewright", "default"), []);
+    for (const key of ["object", "oldObject"]) {
+      expect(getPath(subject?.request, key, "spec", "resources"), key).to.deep.equal({ limits, requests: limits });
+    }
+  });
+
   function update(type: object, stored: object[], applied: object[], metadata: object = {}) {
     const toSource = (containers: object[], fields: object) => ({
       object: { ...type, metadata: { name: "a", namespace: "shop", ...fields }, spec: { containers } },

@@ -60,6 +60,24 @@ describe("admit(webhooks, request, options)", () => {
     });
   });
 
+  it("gives an existing Pod the Pod-level requests that the API server has stored", async () => {
+    const reporting = definePlugin({
+      name: "reporting",
+      validate: {
+        on: { "v1/pods": ["UPDATE", "DELETE"], "v1/pods/resize": ["UPDATE"] },
+        handle({ object, oldObject }, { warn }) {
+          warn([oldObject, object].map((sent) => sent?.spec.resources?.requests?.["cpu"] ?? "none").join(" to "));
+        },
+      },
+    });
+    const withLimit = (cpu: string) => pod("web", { resources: { limits: { cpu } } });
+    const getWarnings = async (request: Parameters<typeof admit>[1]) => (await admit([reporting()], request)).warnings;
+    const resize = updates(withLimit("1"), withLimit("2"), { subResource: "resize" });
+    expect(await getWarnings(updates(withLimit("1"), withLimit("1")))).to.deep.equal(["1 to 1"]);
+    expect(await getWarnings(resize)).to.deep.equal(["1 to 2"]);
+    expect(await getWarnings(deletes(withLimit("1")))).to.deep.equal(["1 to none"]);
+  });
+
   it("returns the denials of several plugins in one message, as the API server does", async () => {
     const webhooks = { "pods.example.com": { plugins: [denyingWith("a", 422), denyingWith("b", 403)] } };
     const { allowed, status, auditAnnotations } = await admit(webhooks, creates(pod("web")));

@@ -1,10 +1,11 @@
 import type { AdmissionObject, AdmissionRequest, ClusterSource, KubernetesObject } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
-import { applyDefaults, applySchemaDefaults, getVersionSchema } from "@gatewright/simulator";
+import { applyDefaults, applySchemaDefaults, getVersionSchema, withPodLevelResources } from "@gatewright/simulator";
 
 /** Returns a request as webhooks get it: with default values, and with the changes of built-in admission plugins. */
 export function withDefaults(request: AdmissionRequest, definition: KubernetesObject | undefined): AdmissionRequest {
-  return withSchemaDefaults(mapObjects(request, applyDefaults), definition);
+  const defaulted = withSchemaDefaults(mapObjects(request, applyDefaults), definition);
+  return request.oldObject === null ? defaulted : mapObjects(defaulted, withPodLevelResources);
 }
 
 /** Returns a request with the default values of its CustomResourceDefinition. */

@@ -1,6 +1,6 @@
 import { type AdmissionObject, parseQuantity } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { getQosClass } from "@gatewright/simulator";
+import { getQosClass, withPodLevelResources } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
 import { CONTAINER_LISTS, type Fields, listAt, type Path } from "./changes.ts";
 import { getShapes, listParts, type Part, toDefaulted } from "./shapes.ts";
@@ -222,7 +222,8 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
       getPath(volume, "emptyDir", "medium") === "Memory" ||
       getPath(volume, "emptyDir", "sizeLimit") === getPath(pod, "spec", "volumes", index, "emptyDir", "sizeLimit"),
   );
-  return isPermitted && resizesOnlyMemory && getQosClass(oldPod) === getQosClass(pod) && !exceedsPodLimits(pod);
+  const keepsQosClass = getQosClass(withPodLevelResources(oldPod)) === getQosClass(withPodLevelResources(pod));
+  return isPermitted && resizesOnlyMemory && keepsQosClass && !exceedsPodLimits(pod);
 }
 
 /** Returns whether a container asks for more than the Pod-level limits allow. */
