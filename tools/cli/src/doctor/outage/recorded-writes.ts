@@ -1,5 +1,6 @@
 /**
- * The write requests that each operation in the outage table needs, recorded from Kubernetes 1.36.
+ * The write requests that each operation in the outage table needs, from the audit logs of Kubernetes 1.36 and, for
+ * the controller manager, 1.38.
  *
  * Each entry maps `OPERATION RESOURCE [in NAMESPACE]` to the users that send the request, separated by commas. The
  * namespace defaults to that of the operation. `getUser` in scenarios.ts expands short usernames.
@@ -72,6 +73,7 @@ export const recordedWrites = {
     "DELETE autoscaling/v2/horizontalpodautoscalers": "namespace-controller",
     "DELETE batch/v1/cronjobs": "namespace-controller",
     "DELETE batch/v1/jobs": "generic-garbage-collector, namespace-controller",
+    "DELETE certificates.k8s.io/v1/podcertificaterequests": "namespace-controller",
     "DELETE coordination.k8s.io/v1/leases": "namespace-controller",
     "DELETE discovery.k8s.io/v1/endpointslices": "generic-garbage-collector, namespace-controller",
     "DELETE events.k8s.io/v1/events": "namespace-controller",
