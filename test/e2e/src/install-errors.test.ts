@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
@@ -9,7 +9,7 @@ describe("npm start", () => {
   it("shows npm's error if the registry is unreachable", () => {
     const cwd = mkdtempSync(join(tmpdir(), "gatewright-install-"));
     try {
-      copyFileSync("package.json", join(cwd, "package.json"));
+      for (const file of ["package.json", "scripts/check-node.js"]) cpSync(file, join(cwd, file));
       const env = {
         PATH: process.env["PATH"],
         HOME: cwd,

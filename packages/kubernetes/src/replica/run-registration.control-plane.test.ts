@@ -83,15 +83,17 @@ describe("startRegistration(options, context), on a real API server, while no we
 
   it("logs each warning of the API server once, although every write repeats it", async () => {
     await cluster.install();
-    // Kubernetes 1.36 warns only about this suffix. Its successor also warns about rules on reviews.
-    const name = "hooks.static.k8s.io";
+    const name = "warned";
+    // The API server warns that it calls no webhook for these.
+    const reviews = { apiGroups: ["authentication.k8s.io"], apiVersions: ["v1"], resources: ["tokenreviews"] };
+    const onReviews = { rules: [{ ...reviews, operations: ["CREATE" as const] }], allowExclusions: true };
     const connection = await connectCluster({ kubeconfig: cluster.plane.kubeconfig });
     const apply = mock.method(connection, "apply");
     server = await startTestRegistration({
       name,
       connection,
       certificate: await issueCertificate("127.0.0.1"),
-      endpoints: [endpoint("a.example.com", "mutate"), endpoint("a.example.com", "validate")],
+      endpoints: [endpoint("a.example.com", "mutate", onReviews), endpoint("a.example.com", "validate", onReviews)],
       url: "https://127.0.0.1:9",
       deployment: { name: "gatewright", namespace: NAMESPACE },
       checkMs: 50,
@@ -102,9 +104,7 @@ describe("startRegistration(options, context), on a real API server, while no we
       expect(warnings).to.have.lengthOf(2);
       for (const [index, phase] of ["Mutating", "Validating"].entries()) {
         const { warning } = JSON.parse(/\{.*/.exec(warnings[index] ?? "")?.[0] ?? "");
-        expect(warning).to.match(
-          RegExp(`^${phase}WebhookConfiguration ${name}: metadata.name: .* "\\.static\\.k8s\\.io" `),
-        );
+        expect(warning).to.match(RegExp(`^${phase}WebhookConfiguration ${name}: webhooks.*tokenreviews.* is excluded`));
       }
     } finally {
       await server.registration.close();
