@@ -11,7 +11,7 @@ const TIMEOUT_MS = 35_000;
  * @throws ClusterError if the objects cannot be read for another reason, such as a missing RBAC permission
  */
 export async function checkConversion(
-  connection: Pick<ClusterConnection, "get" | "list">,
+  connection: Pick<ClusterConnection, "list">,
   { metadata, spec, status }: LiveCrd,
 ): Promise<{ status: "ok" | "error"; details: string }> {
   const [plural, ...group] = (metadata?.name ?? "").split(".");
@@ -24,14 +24,15 @@ export async function checkConversion(
     return { status: "ok", details: "registered, but not called, because no second version is served" };
   }
   try {
-    const { items } = await connection.list(toResource(versionToList), { limit: 1, timeoutMs: TIMEOUT_MS });
+    const options = { limit: 1, timeoutMs: TIMEOUT_MS };
+    const { items, resourceVersion } = await connection.list(toResource(versionToList), options);
     const { name, namespace } = items[0]?.metadata ?? {};
     if (name === undefined) {
       return { status: "ok", details: "registered, but not called, because there are no objects" };
     }
-    // Get the object by name, which reads it from etcd. A list may be served from the API server's cache.
+    // Only this kind of read bypasses the API server's cache of converted objects. Since Kubernetes 1.38, a get doesn't.
     for (const version of versions) {
-      await connection.get(toResource(version), name, { namespace, timeoutMs: TIMEOUT_MS });
+      await connection.list(toResource(version), { ...options, namespace, name, resourceVersion });
     }
     return { status: "ok", details: `the API server can read an object as ${versions.join(", ")}` };
   } catch (error) {
