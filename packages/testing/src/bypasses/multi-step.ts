@@ -122,7 +122,7 @@ function isTerminatingUpdateIntended(attempt: Attempt, cause: Cause, rule: Rule)
 
 /**
  * Tries to create the denied object with a `deletionTimestamp`. A POST drops this field, but server-side apply keeps
- * it.
+ * it before Kubernetes 1.37.
  */
 export async function findTerminatingCreation(attempt: Attempt, denied: AdmissionObject): Promise<Finding[]> {
   const key = "deleting CREATE";
@@ -138,7 +138,7 @@ export async function findTerminatingCreation(attempt: Attempt, denied: Admissio
     key,
     story: `${describeUser(attempt.request)} can create the denied ${describeObject(object)} with a deletionTimestamp`,
     commands: [kubectl({}, ["apply", "--server-side", "--filename", "-"], withFinalizer)],
-    advice: ["The API server stores this object. Check a new object even if it has a deletionTimestamp."],
+    advice: ["Kubernetes before 1.37 stores this object. Check a new object even if it has a deletionTimestamp."],
     permissions: `create and patch ${attempt.request.resource.resource}`,
     isNote: isWorkload(object),
   };

@@ -143,9 +143,14 @@ describe("the commands that PluginTester prints", () => {
           }
         });
       } else {
-        it("reach the forbidden state", async () => {
-          for (const error of await runPrintedCommands(example, twin(true))) expect(error).to.equal("");
-          expect(await isRuleViolated(example, twin(true))).to.equal(true);
+        const limit = example.closedInMinor ? ` before Kubernetes 1.${example.closedInMinor}` : "";
+        it(`reach the forbidden state${limit}`, async () => {
+          const isClosed = Number(cluster.plane.version.split(".")[1]) >= (example.closedInMinor ?? Infinity);
+          for (const error of await runPrintedCommands(example, twin(true))) {
+            if (isClosed) expect(error).to.include(`"${twin(true).webhook}" denied the request`);
+            else expect(error).to.equal("");
+          }
+          expect(await isRuleViolated(example, twin(true))).to.equal(!isClosed);
         });
 
         it("are denied by the fixed plugin", async () => {

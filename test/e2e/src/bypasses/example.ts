@@ -11,6 +11,8 @@ export interface Example {
   advice?: string;
   /** The number of commands that the fixed plugin denies. @default only the last command */
   deniedCommands?: number;
+  /** The minor version of Kubernetes from which the bypass no longer works. We still support older ones. */
+  closedInMinor?: number;
   define(hasBypass: boolean): PluginFactory;
   allowed: Manifest;
   denied: Manifest;

@@ -73,6 +73,7 @@ export const logicExamples: Example[] = [
   },
   {
     bypass: "a new object can have a deletionTimestamp",
+    closedInMinor: 37,
     define: (hasBypass) =>
       definePlugin({
         name: "no-headless-services",
