@@ -62,7 +62,7 @@ export class UsersMachine {
   async installManager(name: ManagerName): Promise<void> {
     await this.sh(`npm install --global ${MANAGERS[name].package}`, this.home);
     if (name !== "Yarn 4") return;
-    // Yarn 4 refuses releases that are less than a day old, so approve those that the clone has approved.
+    // Yarn 4 rejects releases that are less than a day old, so approve those that the clone has approved.
     const { minimumReleaseAgeExclude } = parse(fs.readFileSync(join(CLONE_ROOT, "pnpm-workspace.yaml"), "utf8"));
     const settings = {
       npmScopes: { gatewright: { npmRegistryServer: DEAD_REGISTRY } },
