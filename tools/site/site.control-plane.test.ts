@@ -246,7 +246,7 @@ describe("the site", () => {
     });
 
     it("finds the page of each error code first", async () => {
-      const codes = new Set(findAll(readRepositoryFile("packages/core/src/errors.ts"), /\b(GW_[A-Z_]+)/g));
+      const codes = new Set(findAll(readRepositoryFile("packages/core/src/diagnostics/errors.ts"), /\b(GW_[A-Z_]+)/g));
       expect(codes).to.include("GW_PLUGIN_TIMEOUT");
       for (const code of codes) await expectFirstResult(code, `errors/${code}.html`);
     });

@@ -6,10 +6,10 @@ import lodash from "lodash";
 import { describe, it } from "mocha";
 import { z } from "zod";
 import { type Handler, type PodDraft, plugin, podRequest, reviewWith } from "../test/reviews.ts";
-import { convertObject } from "./conversion/convert-object.ts";
-import { defineConversion } from "./conversion/define-conversion.ts";
-import { createPipeline } from "./pipeline/pipeline.ts";
+import { convertObject } from "./features/conversion/convert-object.ts";
+import { defineConversion } from "./features/conversion/define-conversion.ts";
 import { definePlugin } from "./plugin/define-plugin.ts";
+import { createPipeline } from "./server/pipeline.ts";
 
 /** Reviews a pod with one handler. */
 const review = (phase: "mutate" | "validate", handle: Handler) =>

@@ -1,5 +1,5 @@
 // Time that passes only when a test advances it.
-import type { Clock } from "../src/cluster/clock.ts";
+import type { Clock } from "../src/features/cluster/clock.ts";
 
 /** Clock for tests. Its time passes only when a test calls `advance`. */
 export interface FakeClock extends Clock {

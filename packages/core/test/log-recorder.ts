@@ -1,4 +1,4 @@
-import type { Logger } from "../src/logger.ts";
+import type { Logger } from "../src/diagnostics/logger.ts";
 
 export interface Line {
   level: "debug" | "info" | "warn" | "error";

@@ -2,13 +2,13 @@
 import { createFakeCluster } from "@gatewright/testing";
 import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
-import { startPluginCaches } from "../src/cluster/cache.ts";
-import { createScopedCluster } from "../src/cluster/scoped-cluster.ts";
+import { startPluginCaches } from "../src/features/cluster/cache/cache.ts";
+import { createScopedCluster } from "../src/features/cluster/scoped-cluster.ts";
+import { startControllers } from "../src/features/reconcile/manager.ts";
+import type { ReconcilingPlugin } from "../src/features/reconcile/watched-caches.ts";
 import type { DeepReadonly, KubernetesObject } from "../src/k8s/object.ts";
 import { definePlugin } from "../src/plugin/define-plugin.ts";
 import type { AnyReconcileHook } from "../src/plugin/reconcile-types.ts";
-import { startControllers } from "../src/reconcile/manager.ts";
-import type { ReconcilingPlugin } from "../src/reconcile/watched-caches.ts";
 import { loadWebhooks } from "../src/webhook/load-webhooks.ts";
 import { createFakeClock, settled } from "./fake-clock.ts";
 import { createRecordingLogger } from "./log-recorder.ts";

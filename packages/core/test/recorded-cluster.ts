@@ -1,7 +1,8 @@
 // A connection that records its calls, and returns the responses that a test sets.
-import type { ClusterConnection } from "../src/cluster/connection.ts";
-import { ClusterError } from "../src/errors.ts";
+
+import { ClusterError } from "../src/diagnostics/errors.ts";
 import type { KubernetesObject } from "../src/k8s/object.ts";
+import type { ClusterConnection } from "../src/plugin/connection.ts";
 
 export interface RecordedCluster extends ClusterConnection {
   /** All calls in their order, such as `get v1/namespaces a`. Lists and watches of caches are included. */

@@ -1,7 +1,7 @@
 // A reflector with a scripted API server and a fake clock.
 import { expect } from "chai";
-import { type ReflectorOptions, startReflector } from "../src/cluster/reflector.ts";
-import { createStore, toFrozenObject } from "../src/cluster/store.ts";
+import { type ReflectorOptions, startReflector } from "../src/features/cluster/cache/reflector.ts";
+import { createStore, toFrozenObject } from "../src/features/cluster/cache/store.ts";
 import { createFakeClock, settled } from "./fake-clock.ts";
 import { createRecordingLogger } from "./log-recorder.ts";
 import { createScriptedCluster, namespace, type ScriptedCluster } from "./scripted-cluster.ts";

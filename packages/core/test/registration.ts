@@ -1,4 +1,4 @@
-import type { Registration } from "../src/server/registration.ts";
+import type { Registration } from "../src/features/rollout/registration.ts";
 
 /** Creates a registration that needs no cluster. By default, it knows no records, and never delays the server. */
 export function createRegistration(overrides: Partial<Registration> = {}): Registration {

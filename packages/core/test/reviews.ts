@@ -1,12 +1,12 @@
 // Reviews as kube-apiserver sends them, and plugins for them.
 
-import type { Outcome } from "../src/admission/outcome.ts";
-import type { HandlerObserver } from "../src/admission/review-scope.ts";
-import type { ReviewOptions } from "../src/admission/reviewer.ts";
+import { type Logger, silentLogger } from "../src/diagnostics/logger.ts";
 import type { AdmissionRequest, AdmissionReviewVersion } from "../src/k8s/admission-review.ts";
-import { type Logger, silentLogger } from "../src/logger.ts";
-import { createPipeline } from "../src/pipeline/pipeline.ts";
 import { type AnyReads, definePlugin, type Plugin, type ReviewContext } from "../src/plugin/define-plugin.ts";
+import type { Outcome } from "../src/review/outcome.ts";
+import type { HandlerObserver } from "../src/review/review-scope.ts";
+import type { ReviewOptions } from "../src/review/reviewer.ts";
+import { createPipeline } from "../src/server/pipeline.ts";
 import type { Phase } from "../src/webhook/endpoint.ts";
 import { loadWebhooks } from "../src/webhook/load-webhooks.ts";
 import type { LoadedPlugin } from "../src/webhook/loaded-plugin.ts";

@@ -1,11 +1,11 @@
 // A model of rollouts: random pairs of configurations, an API server that calls the old webhooks, and real reviewers.
 import * as fc from "fast-check";
-import { ALLOWED } from "../src/admission/outcome.ts";
-import type { ReviewHandler } from "../src/admission/reviewer.ts";
-import { createPipeline } from "../src/pipeline/pipeline.ts";
+import { createRecord } from "../src/features/rollout/record.ts";
+import { createCallHandlers } from "../src/features/rollout/review-call.ts";
 import { definePlugin, type Plugin } from "../src/plugin/define-plugin.ts";
-import { createRecord } from "../src/rollout/record.ts";
-import { createCallHandlers } from "../src/rollout/review-call.ts";
+import { ALLOWED } from "../src/review/outcome.ts";
+import type { ReviewHandler } from "../src/review/reviewer.ts";
+import { createPipeline } from "../src/server/pipeline.ts";
 import type { WebhookEndpoint } from "../src/webhook/endpoint.ts";
 import { podRequest } from "./reviews.ts";
 

@@ -1,13 +1,14 @@
 // An API server whose responses a test sets.
+
+import { ClusterError } from "../src/diagnostics/errors.ts";
+import type { KubernetesObject } from "../src/k8s/object.ts";
 import type {
   ClusterConnection,
   ObjectList,
   ObjectListOptions,
   WatchEvent,
   WatchOptions,
-} from "../src/cluster/connection.ts";
-import { ClusterError } from "../src/errors.ts";
-import type { KubernetesObject } from "../src/k8s/object.ts";
+} from "../src/plugin/connection.ts";
 
 /** Watch on the objects of a fake API server. A test decides which events the watch sends. */
 export interface ScriptedWatch {

@@ -1,8 +1,14 @@
 /** Tools for a `ClusterConnection`: caches, leader election, and the part of a cluster that a plugin may use. */
-export { abortable } from "../cluster/abortable.ts";
-export { ACCESS_REVIEWS } from "../cluster/access-review.ts";
-export { type Cache, type CacheOptions, startCache } from "../cluster/cache.ts";
-export type { Clock } from "../cluster/clock.ts";
+export { abortable } from "../features/cluster/abortable.ts";
+export { type Cache, type CacheOptions, startCache } from "../features/cluster/cache/cache.ts";
+export { createTransform } from "../features/cluster/cache/keep.ts";
+export type { Reflector, ReflectorOptions } from "../features/cluster/cache/reflector.ts";
+export { createStore, type OnObjectChanged, type Store } from "../features/cluster/cache/store.ts";
+export type { Clock } from "../features/cluster/clock.ts";
+export { type ClusterBackend, createScopedCluster } from "../features/cluster/scoped-cluster.ts";
+export { type HeldLease, type HoldLeaseOptions, runWithLease } from "../features/reconcile/leader-election.ts";
+export { attachDigits, copyWithDigits } from "../json/stored-integers.ts";
+export { ACCESS_REVIEWS } from "../plugin/access-review.ts";
 export type {
   AnyCluster,
   ClusterAccess,
@@ -12,8 +18,8 @@ export type {
   ObjectName,
   ObjectSelection,
   ScopedClusterFactory,
-} from "../cluster/cluster.ts";
-export { getSelections } from "../cluster/cluster.ts";
+} from "../plugin/cluster.ts";
+export { getSelections } from "../plugin/cluster.ts";
 export type {
   CallOptions,
   ObjectList,
@@ -21,10 +27,4 @@ export type {
   WatchEvent,
   WatchOptions,
   WriteOptions,
-} from "../cluster/connection.ts";
-export { createTransform } from "../cluster/keep.ts";
-export type { Reflector, ReflectorOptions } from "../cluster/reflector.ts";
-export { type ClusterBackend, createScopedCluster } from "../cluster/scoped-cluster.ts";
-export { createStore, type OnObjectChanged, type Store } from "../cluster/store.ts";
-export { attachDigits, copyWithDigits } from "../json/stored-integers.ts";
-export { type HeldLease, type HoldLeaseOptions, runWithLease } from "../reconcile/leader-election.ts";
+} from "../plugin/connection.ts";

@@ -1,13 +1,13 @@
 /** Logs errors as a server does, quotes printed commands, and tells which plugin's code is running. */
 
-export { isError } from "../errors.ts";
-export { silentLogger } from "../logger.ts";
-export { mapErrors } from "../map-errors.ts";
-export { onPluginCode, type PluginCodeListener, watchPluginCode } from "../plugin/watch-code.ts";
-export { createRepeatFilter, type RepeatFilter } from "../repeat-filter.ts";
-export { currentCode, type PluginCode } from "../runtime/current-plugin.ts";
-export { describeError, formatCause } from "../runtime/format-cause.ts";
-export { assertSupportedNode } from "../runtime/node-version.ts";
-export { shellQuote } from "../runtime/shell-quote.ts";
-export { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";
-export { createLogger } from "../server/create-logger.ts";
+export { isError } from "../diagnostics/errors.ts";
+export { describeError, formatCause } from "../diagnostics/format-cause.ts";
+export { silentLogger } from "../diagnostics/logger.ts";
+export { mapErrors } from "../diagnostics/map-errors.ts";
+export { assertSupportedNode } from "../diagnostics/node-version.ts";
+export { createRepeatFilter, type RepeatFilter } from "../diagnostics/repeat-filter.ts";
+export { shellQuote } from "../diagnostics/shell-quote.ts";
+export { onPluginCode, type PluginCodeListener, watchPluginCode } from "../diagnostics/watch-code.ts";
+export { currentCode, type PluginCode } from "../features/guards/current-plugin.ts";
+export { handleUncaughtErrors } from "../features/guards/uncaught-errors.ts";
+export { createLogger } from "../features/telemetry/create-logger.ts";

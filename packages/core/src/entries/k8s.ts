@@ -1,8 +1,9 @@
 /** The API server's own rules, as functions: resources, webhook rules, label selectors, Pod templates and objects. */
 
-export { applyPatch } from "../admission/apply-patch.ts";
+export { findClosestMatch } from "../diagnostics/suggest.ts";
 export { toCompactObject } from "../json/clone.ts";
 export { isEqualData, isRecord } from "../json/values.ts";
+export { applyPatch } from "../k8s/apply-patch.ts";
 export {
   getPlural,
   isCustomGroup,
@@ -34,4 +35,3 @@ export {
   type RequestAttributes,
 } from "../k8s/rule.ts";
 export { findWorkload, type Workload } from "../k8s/workload.ts";
-export { findClosestMatch } from "../suggest.ts";

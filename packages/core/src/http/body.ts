@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Context } from "koa";
-import { BadRequestError } from "../errors.ts";
-import type { Buffers } from "../limits/buffers.ts";
+import { BadRequestError } from "../diagnostics/errors.ts";
+import type { Buffers } from "./buffers.ts";
 
 /**
  * Default maximum size of a request body, in bytes. etcd stores at most 1.5 MiB, a review has the old and the new

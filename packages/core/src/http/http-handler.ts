@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type DefaultState, type Middleware, type Next } from "koa";
-import { createThrottledErrorLog } from "../logger.ts";
+import { createThrottledErrorLog } from "../diagnostics/logger.ts";
+import { getRecordId, toPlainPath } from "../features/rollout/record-paths.ts";
 import type { HttpContext } from "./body.ts";
-import { getRecordId, toPlainPath } from "./record-paths.ts";
 import { countRejection, type Route, RouteRunner, type RouteRunnerOptions } from "./route-runner.ts";
 
 const MAX_LOGGED_PATH_LENGTH = 256;

@@ -1,7 +1,7 @@
 import { createServer } from "node:net";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError } from "../diagnostics/errors.ts";
 import { listen } from "./listen.ts";
 
 async function getRejection(address: { port: number; host?: string }): Promise<GatewrightError> {

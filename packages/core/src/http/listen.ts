@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import type { AddressInfo, Server, Socket } from "node:net";
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError } from "../diagnostics/errors.ts";
 
 /**
  * Makes a server listen on the given address and port. Port 0 selects a free port. Returns the port on which the server

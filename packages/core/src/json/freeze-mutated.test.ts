@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError } from "../diagnostics/errors.ts";
 import { clone } from "./clone.ts";
 import { freezeMutated } from "./freeze-mutated.ts";
 import { createPatch } from "./json-patch.ts";

@@ -1,4 +1,4 @@
-import { GatewrightError, toJsonPointer } from "../errors.ts";
+import { GatewrightError, toJsonPointer } from "../diagnostics/errors.ts";
 import { copyShallow } from "./clone.ts";
 import { type Container, isContainer, isPlain, isRecord } from "./values.ts";
 

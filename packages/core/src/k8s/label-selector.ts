@@ -1,4 +1,4 @@
-import type { ConfigurationIssue } from "../errors.ts";
+import type { ConfigurationIssue } from "../diagnostics/errors.ts";
 
 /** The labels of a Kubernetes object; null or undefined if the object has no labels. */
 export type Labels = Readonly<Record<string, string>> | null | undefined;

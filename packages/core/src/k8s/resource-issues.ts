@@ -1,4 +1,4 @@
-import { findClosestMatch } from "../suggest.ts";
+import { findClosestMatch } from "../diagnostics/suggest.ts";
 import {
   builtinGroups,
   builtinResources,

@@ -1,5 +1,5 @@
-import type { ObjectOf, Unchecked } from "../cluster/cluster.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
+import type { ObjectOf, Unchecked } from "./cluster.ts";
 
 /** Picks the JSON data to keep from an object. Return undefined to ignore the object. */
 type Keep<Key, Kept> = (object: DeepReadonly<ObjectOf<Key & string>>) => Kept;

@@ -1,8 +1,8 @@
 import type { Kinds, ServedOperations } from "@gatewright/kubernetes-types";
 import type { CreateOptions, DeleteOptions, UpdateOptions } from "@gatewright/kubernetes-types/meta/v1";
-import type { NamespacedKey, Unchecked } from "../cluster/cluster.ts";
 import type { AdmissionRequest, Operation } from "../k8s/admission-review.ts";
 import type { DeepReadonly, KubernetesObject, Unvalidated } from "../k8s/object.ts";
+import type { NamespacedKey, Unchecked } from "./cluster.ts";
 
 /** Fields common to all admission requests, whatever the operation. */
 interface RequestBase extends DeepReadonly<Omit<AdmissionRequest, "operation" | "object" | "oldObject" | "options">> {}

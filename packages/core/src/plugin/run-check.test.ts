@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { ConfigurationError } from "../errors.ts";
+import { ConfigurationError } from "../diagnostics/errors.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import { definePlugin } from "./define-plugin.ts";
 

@@ -1,4 +1,4 @@
-import { type ConfigurationIssue, createIssue, type LocatedIssue, toJsonPointer } from "../errors.ts";
+import { type ConfigurationIssue, createIssue, type LocatedIssue, toJsonPointer } from "../diagnostics/errors.ts";
 import { isRecord } from "../json/values.ts";
 import type { AnyPluginDefinition } from "./define-plugin.ts";
 

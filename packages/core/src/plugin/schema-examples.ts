@@ -1,8 +1,8 @@
 import jsonPatch from "fast-json-patch";
-import type { LocatedIssue } from "../errors.ts";
+import type { LocatedIssue } from "../diagnostics/errors.ts";
 import { isRecord } from "../json/values.ts";
+import { toJsonSchema } from "./config/standard-schema.ts";
 import type { Plugin } from "./define-plugin.ts";
-import { toJsonSchema } from "./standard-schema.ts";
 
 /** An example value from a plugin's JSON Schema, and the configuration key of this value. */
 interface SchemaExample {

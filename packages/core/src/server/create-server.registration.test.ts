@@ -11,11 +11,11 @@ import { createRegistration } from "../../test/registration.ts";
 import { plugin } from "../../test/reviews.ts";
 import { getPlain, useServers, WEBHOOK } from "../../test/servers.ts";
 import { catchError, createAuthority, daysFromNow } from "../../test/test-authority.ts";
+import type { Registration, RegistrationContext } from "../features/rollout/registration.ts";
 import { type Certificate, verifyCertificate } from "../tls/certificate.ts";
 import { findVerificationError } from "../tls/certificate-health.ts";
 import type { CertificateSource } from "../tls/certificate-source.ts";
 import { createServer } from "./create-server.ts";
-import type { Registration, RegistrationContext } from "./registration.ts";
 
 const deny = plugin("deny", { validate: (_request, context) => context.deny("no") });
 

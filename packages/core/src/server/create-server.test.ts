@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createReview, plugin } from "../../test/reviews.ts";
 import { certificateFolder, until, useServers, WEBHOOK } from "../../test/servers.ts";
-import { ConfigurationError } from "../errors.ts";
+import { ConfigurationError } from "../diagnostics/errors.ts";
 import { createServer } from "./create-server.ts";
 import type { ServerOptions } from "./options.ts";
 

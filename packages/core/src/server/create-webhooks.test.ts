@@ -12,10 +12,10 @@ import { afterEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { createReview, plugin, podRequest } from "../../test/reviews.ts";
 import { getPlain, WEBHOOK } from "../../test/servers.ts";
-import { ConfigurationError } from "../errors.ts";
-import { silentLogger } from "../logger.ts";
+import { ConfigurationError } from "../diagnostics/errors.ts";
+import { silentLogger } from "../diagnostics/logger.ts";
+import { getWatchdog } from "../features/guards/watchdog.ts";
 import { definePlugin, type Plugin } from "../plugin/define-plugin.ts";
-import { getWatchdog } from "../watchdog/watchdog.ts";
 import { type CreateWebhooksOptions, createWebhooks, type Webhooks } from "./create-webhooks.ts";
 
 const PATH = `/validate/${WEBHOOK}`;

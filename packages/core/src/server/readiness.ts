@@ -1,6 +1,6 @@
+import type { Registration } from "../features/rollout/registration.ts";
 import { findVerificationError } from "../tls/certificate-health.ts";
 import type { ServedCertificate } from "../tls/served-certificate.ts";
-import type { Registration } from "./registration.ts";
 
 interface ReadinessOptions {
   readonly certificate: ServedCertificate;

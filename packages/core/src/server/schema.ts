@@ -1,5 +1,5 @@
 /** The JSON Schemas of a server's options. Editors show their descriptions for the keys of a configuration file. */
-import { closedObjectSchema, nameSchema, textSchema } from "../plugin/validate-schema.ts";
+import { closedObjectSchema, nameSchema, textSchema } from "../plugin/config/validate-schema.ts";
 
 const hostSchema = { ...textSchema, description: "The address to listen on. Default: all addresses." } as const;
 

@@ -1,10 +1,10 @@
-import { ConfigurationError, GatewrightError } from "../errors.ts";
-import type { Logger } from "../logger.ts";
-import { assertSupportedNode } from "../runtime/node-version.ts";
-import { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";
-import { createLogger } from "./create-logger.ts";
+import { ConfigurationError, GatewrightError } from "../diagnostics/errors.ts";
+import type { Logger } from "../diagnostics/logger.ts";
+import { assertSupportedNode } from "../diagnostics/node-version.ts";
+import { handleUncaughtErrors } from "../features/guards/uncaught-errors.ts";
+import { createLogger } from "../features/telemetry/create-logger.ts";
+import { DEFAULT_GRACE_SECONDS } from "../http/shutdown.ts";
 import type { ServerOptions } from "./options.ts";
-import { DEFAULT_GRACE_SECONDS } from "./shutdown.ts";
 import type { Server } from "./start-server.ts";
 
 /** How long the process gets to exit by itself after the server has closed, or has failed to start. */

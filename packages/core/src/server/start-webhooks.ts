@@ -1,24 +1,28 @@
 import type { AddressInfo } from "node:net";
-import type { Reviewer } from "../admission/reviewer.ts";
-import { type ConversionEndpoint, getDefaultConversionPath, toConversionEndpoint } from "../conversion/endpoint.ts";
+import type { Logger } from "../diagnostics/logger.ts";
+import { type LazyConnection, shareConnection } from "../features/cluster/open-cluster.ts";
+import { createConversionRoutes } from "../features/conversion/conversion-route.ts";
+import {
+  type ConversionEndpoint,
+  getDefaultConversionPath,
+  toConversionEndpoint,
+} from "../features/conversion/endpoint.ts";
+import { guardAroundReview, guardSecrets } from "../features/guards/guard-secrets.ts";
+import { createSanityCheck } from "../features/guards/sanity-check.ts";
+import { REACHABILITY_PATH, reachabilityRoute } from "../features/rollout/reachability.ts";
+import { limitSelfTestLog } from "../features/rollout/self-test/limit-log.ts";
+import { createLogger } from "../features/telemetry/create-logger.ts";
+import { createHandlerObserver } from "../features/telemetry/handler-observer.ts";
+import { listenForMetrics } from "../features/telemetry/metrics-listener.ts";
+import { createMetrics, type Metrics } from "../features/telemetry/server-metrics.ts";
 import { createAdmissionRoute } from "../http/admission-route.ts";
-import { createConversionRoutes } from "../http/conversion-route.ts";
-import { listenForMetrics } from "../http/metrics-listener.ts";
-import { REACHABILITY_PATH, reachabilityRoute } from "../http/reachability.ts";
 import type { Route } from "../http/route-runner.ts";
+import { closeNow } from "../http/shutdown.ts";
 import { isDryRun } from "../k8s/dry-run.ts";
-import { createHandlerObserver } from "../layers/handler-observer.ts";
-import type { Logger } from "../logger.ts";
-import { createMetrics, type Metrics } from "../metrics/server-metrics.ts";
-import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";
-import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
-import { limitSelfTestLog } from "../self-test/limit-log.ts";
+import type { Reviewer } from "../review/reviewer.ts";
 import { getDefaultPath, type WebhookEndpoint } from "../webhook/endpoint.ts";
-import { createLogger } from "./create-logger.ts";
-import { guardAroundReview, guardSecrets } from "./guard-secrets.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
-import { createSanityCheck } from "./sanity-check.ts";
-import { closeNow } from "./shutdown.ts";
+import { createPipeline, type Pipeline } from "./pipeline.ts";
 import { validateOptions } from "./validate-options.ts";
 
 /** The running plugins, and the functions that review the requests of each webhook. */

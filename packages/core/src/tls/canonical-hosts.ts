@@ -1,5 +1,5 @@
 import { isIP, isIPv6 } from "node:net";
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError } from "../diagnostics/errors.ts";
 
 const LABEL = "[a-z\\d_](?:[a-z\\d_-]{0,61}[a-z\\d_])?";
 /**

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { createRepeatFilter } from "../repeat-filter.ts";
+import { createRepeatFilter } from "../diagnostics/repeat-filter.ts";
 import {
   type Certificate,
   type CertificatePem,

@@ -1,6 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError } from "../diagnostics/errors.ts";
 
 /** Matches one alternative name, `DNS:example.com` or `DNS:"a, b"`, and captures its quoted or its plain value. */
 const SUBJECT_ALT_NAME = /(?:^|, )[^:,"]+:(?:("(?:[^"\\]|\\.)*")|([^,]*))/g;

@@ -1,9 +1,9 @@
-import type { ClusterConnection } from "../cluster/connection.ts";
-import { matchesGlob } from "../glob.ts";
+import type { Logger } from "../diagnostics/logger.ts";
 import type { AdmissionObject, AdmissionRequest } from "../k8s/admission-review.ts";
+import { matchesGlob } from "../k8s/glob.ts";
 import { getAttributes } from "../k8s/rule.ts";
 import { findWorkload, type Workload } from "../k8s/workload.ts";
-import type { Logger } from "../logger.ts";
+import type { ClusterConnection } from "../plugin/connection.ts";
 import type { LoadedException, LoadedPlugin } from "./loaded-plugin.ts";
 import type { PluginException } from "./options.ts";
 

@@ -1,11 +1,11 @@
-import { ConfigurationError, createIssue, type LocatedIssue, toJsonPointer } from "../errors.ts";
+import { ConfigurationError, createIssue, type LocatedIssue, toJsonPointer } from "../diagnostics/errors.ts";
+import { type Logger, silentLogger } from "../diagnostics/logger.ts";
+import { watchPluginCode } from "../diagnostics/watch-code.ts";
 import { isRecord } from "../json/values.ts";
-import { type Logger, silentLogger } from "../logger.ts";
+import { validateSchema } from "../plugin/config/validate-schema.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 import { runCheck } from "../plugin/run-check.ts";
 import { withExamples } from "../plugin/schema-examples.ts";
-import { validateSchema } from "../plugin/validate-schema.ts";
-import { watchPluginCode } from "../plugin/watch-code.ts";
 import { listEndpoints } from "./endpoint.ts";
 import { loadPlugin } from "./load-plugin.ts";
 import type { LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";

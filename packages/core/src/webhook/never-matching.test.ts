@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import type { ConfigurationError } from "../errors.ts";
+import type { ConfigurationError } from "../diagnostics/errors.ts";
 import { SYSTEM_CONTROLLERS } from "../k8s/system-controllers.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import { loadWebhooks } from "./load-webhooks.ts";

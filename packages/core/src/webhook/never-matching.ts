@@ -1,5 +1,5 @@
 // Finds settings that pass the schema but can never match a request, so that the server rejects them at startup.
-import { createIssue, type LocatedIssue } from "../errors.ts";
+import { createIssue, type LocatedIssue } from "../diagnostics/errors.ts";
 import { builtinResources } from "../k8s/builtin-resources.ts";
 import {
   explainUnsatisfiable,

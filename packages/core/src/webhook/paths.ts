@@ -1,5 +1,5 @@
 // Checks the option `paths`, so that every plugin is served at a path that the administrator knows about.
-import { createIssue, type LocatedIssue, toJsonPointer } from "../errors.ts";
+import { createIssue, type LocatedIssue, toJsonPointer } from "../diagnostics/errors.ts";
 import type { WebhookEndpoint } from "./endpoint.ts";
 import type { WebhookPaths } from "./options.ts";
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import type { WriteVerb } from "../cluster/cluster.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
+import type { WriteVerb } from "../plugin/cluster.ts";
 import type { LoadedException } from "./loaded-plugin.ts";
 import { getPolicyRules } from "./rbac.ts";
 

@@ -1,12 +1,12 @@
-import { ACCESS_REVIEWS } from "../cluster/access-review.ts";
+import { type PolicyRule, parseResourceKey, stripSubresource } from "../k8s/resource.ts";
+import { ACCESS_REVIEWS } from "../plugin/access-review.ts";
 import {
   type ClusterAccess,
   type DeclaredRead,
   getSelections,
   isLimitedByName,
   type ObjectSelection,
-} from "../cluster/cluster.ts";
-import { type PolicyRule, parseResourceKey, stripSubresource } from "../k8s/resource.ts";
+} from "../plugin/cluster.ts";
 import { readsJobs } from "./exceptions.ts";
 import type { LoadedPlugin } from "./loaded-plugin.ts";
 

@@ -1,4 +1,4 @@
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError } from "../diagnostics/errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { toApiVersion } from "../k8s/resource.ts";
 import { getAttributes, matchesRule, type RequestAttributes, type Rule } from "../k8s/rule.ts";

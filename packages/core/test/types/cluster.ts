@@ -1,5 +1,5 @@
 /** Objects that a plugin writes have the types in `Kinds`, and `writes` accepts only RBAC verbs. */
-import type { Cluster } from "../../src/cluster/cluster.ts";
+import type { Cluster } from "../../src/plugin/cluster.ts";
 import { definePlugin } from "../../src/plugin/define-plugin.ts";
 
 export async function writeQuotas(cluster: Cluster): Promise<void> {

@@ -1,5 +1,5 @@
 /** A plugin's `config` schema gives the types of its factory's argument and of `context.config`. */
-import type { ConfigInput, ConfigOf } from "../../src/plugin/config-types.ts";
+import type { ConfigInput, ConfigOf } from "../../src/plugin/config/config-types.ts";
 import { definePlugin } from "../../src/plugin/define-plugin.ts";
 import { holds, type Same, same } from "./type-equality.ts";
 

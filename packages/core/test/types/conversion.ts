@@ -1,5 +1,5 @@
 /** `Kinds` gives the versions of a conversion, and the types of their objects. */
-import { defineConversion } from "../../src/conversion/define-conversion.ts";
+import { defineConversion } from "../../src/features/conversion/define-conversion.ts";
 import { same } from "./type-equality.ts";
 
 declare module "@gatewright/kubernetes-types" {

@@ -3,7 +3,7 @@ import type { Pod } from "@gatewright/kubernetes-types/core/v1";
 import { hasChanged } from "../../src/k8s/has-changed.ts";
 import { listNewImages } from "../../src/k8s/list-new-images.ts";
 import type { DeepReadonly } from "../../src/k8s/object.ts";
-import type { PluginMetrics } from "../../src/metrics/types.ts";
+import type { PluginMetrics } from "../../src/plugin/metric-types.ts";
 
 // @ts-expect-error: the field does not exist
 hasChanged({ object: { spec: 1 }, oldObject: { spec: 2 } }, (object) => object.sepc);

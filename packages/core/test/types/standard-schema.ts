@@ -1,7 +1,7 @@
 /** A Standard Schema exposes its input type to the plugin's user, and its output type to the plugin. */
 import * as v from "valibot";
 import { z } from "zod";
-import type { StandardConfigSchema } from "../../src/plugin/config-types.ts";
+import type { StandardConfigSchema } from "../../src/plugin/config/config-types.ts";
 import { definePlugin } from "../../src/plugin/define-plugin.ts";
 import { schemas } from "../standard-schemas.ts";
 

@@ -2,7 +2,7 @@
 
 /**
  * Number of values in each object of a review: just below the limit for an UPDATE that adds none, in
- * packages/core/src/limits/complexity.ts. The server counts every comma, colon and opening bracket as a value.
+ * packages/core/src/review/wire/complexity.ts. The server counts every comma, colon and opening bracket as a value.
  */
 const VALUES = 2 ** 19 - 200;
 

@@ -3,7 +3,7 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { getContainerStatus } from "./pod-client.ts";
 
 // These patterns select lines by their fields, so that only a few lines of a long log have to be parsed. The lines come
-// from packages/kubernetes/src/registration and packages/core/src/layers/log-outcome.ts. The `s` flag lets a
+// from packages/kubernetes/src/registration and packages/core/src/features/telemetry/log-outcome.ts. The `s` flag lets a
 // dot match U+2028 and U+2029, which JSON doesn't escape.
 const REGISTRATION_LINE = /^\{.*"part":"registration".*"state":"(?:failed|waiting|registered|recovered)".*\}$/s;
 const CONVERSION_LINE = /^\{.*"part":"registration".*"crd":.*"reason":.*\}$/s;

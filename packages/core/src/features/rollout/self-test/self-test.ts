@@ -1,0 +1,168 @@
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { Agent, request as sendRequest } from "node:https";
+import { setTimeout as delay } from "node:timers/promises";
+import { formatCause } from "../../../diagnostics/format-cause.ts";
+import type { Logger } from "../../../diagnostics/logger.ts";
+import type { AdmissionRequest } from "../../../k8s/admission-review.ts";
+import { matchesAnyRule } from "../../../k8s/rule.ts";
+import type { PluginError } from "../../../review/plugin-error.ts";
+import type { Reviewer, ReviewHandler } from "../../../review/reviewer.ts";
+import { OutageError } from "../../cluster/cache/outage.ts";
+import { selfTestLogKeys } from "./limit-log.ts";
+import { findUnmetSetting, listSamples } from "./select-samples.ts";
+
+/**
+ * How often an attempt sends each sample. The second round finds a plugin that works only once. More rounds could use up
+ * the rate limit of a plugin's backend, which the old replicas share.
+ */
+const ROUNDS = 2;
+
+/** The self-test fails if the event loop is blocked for longer than this. */
+const MAX_BLOCK_MS = 2_000;
+
+/** The self-test fails if the process uses more than this fraction of the container's memory limit. */
+const MAX_MEMORY_FRACTION = 0.8;
+
+/** How long a readiness probe waits for the self-test. The probe's own timeout is 3 s. */
+const PROBE_WAIT_MS = 2_000;
+
+/** Sends sample reviews to this server before it becomes ready, so that a broken version can't complete its rollout. */
+export class SelfTest {
+  readonly #log: Logger;
+  /** Keyed by secret URL paths, which need no client certificate and whose reviews aren't logged. */
+  readonly #handlers = new Map<string, ReviewHandler>();
+  readonly #requests: { path: string; body: string }[] = [];
+  /** The plugins that failed in the latest attempt. */
+  readonly #failedPlugins = new Set<string>();
+  /** The plugin name and error code of each logged failure, so that repeated samples log it only once. */
+  readonly #loggedErrors = new Set<string>();
+  readonly #pluginLogKeys = new Set<string>();
+  #pendingAttempt: Promise<void> | undefined;
+  #unreadyReasons = ["the self-test is running"];
+
+  constructor(reviewers: ReadonlyMap<string, Reviewer>, log: Logger) {
+    this.#log = log;
+    const secretPrefix = `/${randomUUID()}`;
+    for (const [path, reviewer] of reviewers) this.#addWebhook(secretPrefix + path, reviewer);
+  }
+
+  /** Returns the handler for one of the self-test's paths, or undefined for any other path. */
+  findHandler(path: string): ReviewHandler | undefined {
+    return this.#handlers.get(path);
+  }
+
+  /**
+   * Starts an attempt unless one is running or has passed, and waits for it for up to `PROBE_WAIT_MS`. Returns why the
+   * server isn't ready, or an empty list once the self-test has passed.
+   */
+  async run(url: string): Promise<string[]> {
+    if (this.#unreadyReasons.length === 0) return [];
+    this.#pendingAttempt ??= this.#attempt(url).then((reasons) => {
+      this.#pendingAttempt = undefined;
+      this.#unreadyReasons = reasons;
+    });
+    await Promise.race([this.#pendingAttempt, delay(PROBE_WAIT_MS, undefined, { ref: false })]);
+    return this.#unreadyReasons;
+  }
+
+  #addWebhook(path: string, { endpoint, review }: Reviewer): void {
+    // If the API server might never send these samples, a plugin's errors prove nothing. Send them anyway, because they
+    // still reveal blocking code and low memory.
+    const ignoresErrors = findUnmetSetting(endpoint) !== undefined;
+    this.#handlers.set(path, async (request, options) => {
+      const outcome = await selfTestLogKeys.run(this.#pluginLogKeys, () => review(request, options));
+      if (ignoresErrors) return outcome;
+      for (const error of outcome.errors) this.#recordError(endpoint.name, request, error);
+      return outcome;
+    });
+    for (const request of listSamples(endpoint)) {
+      if (!matchesAnyRule(endpoint.rules, request)) continue;
+      const body = JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
+      this.#requests.push({ path: `${path}?timeout=${endpoint.timeoutSeconds}s`, body });
+    }
+  }
+
+  #recordError(webhook: string, { operation, resource }: AdmissionRequest, { plugin, code, cause }: PluginError): void {
+    // Ignore writes that only failed because the samples are dry runs, and outages that affect the old replicas too.
+    if (code === "GW_DRY_RUN_WRITE" || cause instanceof OutageError) return;
+    this.#failedPlugins.add(plugin);
+    const errorKey = plugin + code;
+    if (this.#loggedErrors.has(errorKey)) return;
+    this.#loggedErrors.add(errorKey);
+    this.#log.error(
+      { webhook, plugin, code, operation, resource, cause: formatCause(cause) },
+      "the plugin failed the server's self-test; fix the plugin, or make it ignore the user gatewright:self-test",
+    );
+  }
+
+  /** Sends the samples, and returns the reasons why the self-test failed, or an empty list. */
+  async #attempt(url: string): Promise<string[]> {
+    this.#failedPlugins.clear();
+    let blockedMs: number;
+    try {
+      blockedMs = await measureLongestBlock(() => this.#sendSamples(url));
+    } catch (err) {
+      this.#log.error({ err }, "the server cannot call itself");
+      return ["the server cannot call itself"];
+    }
+    const reasons = [...this.#failedPlugins].map((plugin) => `plugin ${plugin} failed the self-test`);
+    if (blockedMs > MAX_BLOCK_MS) reasons.push("a plugin is blocking the event loop");
+    if (hasTooLittleMemory()) reasons.push("the container's memory limit is too low");
+    // The self-test never runs again once it has passed, so close the paths that bypass client authentication.
+    if (reasons.length === 0) this.#handlers.clear();
+    return reasons;
+  }
+
+  async #sendSamples(url: string): Promise<void> {
+    // Skip verification, because the certificate is issued for the Service rather than for the local address.
+    const agent = new Agent({ keepAlive: true, maxSockets: 8, rejectUnauthorized: false });
+    try {
+      for (let round = 0; round < ROUNDS && this.#failedPlugins.size === 0; round++) {
+        await Promise.all(this.#requests.map(({ path, body }) => post(agent, url + path, body)));
+      }
+    } finally {
+      agent.destroy();
+    }
+  }
+}
+
+/**
+ * Returns the longest time for which the event loop was blocked during a task, in milliseconds. Node's
+ * `monitorEventLoopDelay` would miss a block before its first sample or after its last.
+ */
+async function measureLongestBlock(task: () => Promise<void>): Promise<number> {
+  let sampledAt = performance.now();
+  let longestMs = 0;
+  const sample = (): void => {
+    longestMs = Math.max(longestMs, performance.now() - sampledAt);
+    sampledAt = performance.now();
+  };
+  const timer = setInterval(sample, 10);
+  try {
+    await task();
+  } finally {
+    clearInterval(timer);
+  }
+  sample();
+  return longestMs;
+}
+
+/** Returns whether the process is so close to its memory limit that real traffic would get it OOM-killed. */
+function hasTooLittleMemory(): boolean {
+  if (process.platform !== "linux") return false;
+  // Only count anonymous memory, because the kernel can reclaim file-backed pages, such as the Node.js binary's.
+  const [, kibibytes] = /^RssAnon:\s+(\d+)/m.exec(readFileSync("/proc/self/status", "utf8")) ?? [];
+  // Node returns 0 if it does not know the limit.
+  const limit = process.constrainedMemory() || Infinity;
+  return Number(kibibytes) * 1_024 > limit * MAX_MEMORY_FRACTION;
+}
+
+async function post(agent: Agent, url: string, body: string): Promise<void> {
+  const headers = { "Content-Type": "application/json", "Content-Length": Buffer.byteLength(body) };
+  const request = sendRequest(url, { method: "POST", agent, headers }).end(body);
+  const [response] = (await once(request, "response")) as [IncomingMessage];
+  await once(response.resume(), "end");
+}

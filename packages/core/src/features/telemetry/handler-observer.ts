@@ -1,0 +1,58 @@
+import type { ErrorCode } from "../../diagnostics/errors.ts";
+import { formatCause } from "../../diagnostics/format-cause.ts";
+import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.ts";
+import { toPluginError } from "../../review/plugin-error.ts";
+import { describeRequest } from "../../review/request-log.ts";
+import type { HandlerObserver } from "../../review/review-scope.ts";
+import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { Metrics } from "./server-metrics.ts";
+
+/**
+ * A plugin is logged as slow if its review takes more than this many milliseconds. The API server also logs requests
+ * from 500 ms on.
+ */
+const SLOW_MS = 500;
+
+/**
+ * Creates callbacks that record the duration of each handler, and log slow ones. They also count and log a plugin's
+ * uncaught errors, and its calls after the end of a review.
+ */
+export function createHandlerObserver(metrics: Metrics): HandlerObserver {
+  const loggers = new WeakMap<Logger, ReturnType<typeof createThrottledErrorLog>>();
+  const countAndLogError = (
+    { webhook, name, log }: LoadedPlugin,
+    fields: { code: ErrorCode; [field: string]: unknown },
+    message: string,
+  ): void => {
+    metrics.handlerErrors.inc({ webhook, plugin: name, code: fields.code });
+    const logError = loggers.get(log) ?? createThrottledErrorLog(log);
+    loggers.set(log, logError);
+    logError(fields, message);
+  };
+  return {
+    handlerEnded({ webhook, name, log }, milliseconds, request) {
+      metrics.handlerDuration.observe({ webhook, plugin: name }, milliseconds / 1_000);
+      if (milliseconds < SLOW_MS) return;
+      log.warn({ ...describeRequest(request), ms: Math.round(milliseconds) }, "slow plugin");
+    },
+    callAfterEnd(plugin, method, { uid }, hasTimedOut) {
+      countAndLogError(
+        plugin,
+        { uid, method, code: "GW_CONTEXT_ENDED" },
+        hasTimedOut
+          ? "the plugin made a call after its review had timed out"
+          : "the plugin made a call after its review had finished; check its code for unawaited promises",
+      );
+    },
+    createErrorHandler: (plugin) => (error, uid) => {
+      const { code, cause } = toPluginError(plugin, error, "GW_PLUGIN_UNCAUGHT");
+      // Skip late calls such as `deny()`, which `callAfterEnd` has already reported.
+      if (code === "GW_CONTEXT_ENDED") return;
+      countAndLogError(
+        plugin,
+        { uid, code, cause: formatCause(cause) },
+        "the plugin did not catch an error; check its code for unawaited promises, and for event emitters without an error listener",
+      );
+    },
+  };
+}

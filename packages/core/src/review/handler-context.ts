@@ -1,0 +1,235 @@
+import { GatewrightError } from "../diagnostics/errors.ts";
+import { detach } from "../features/cluster/scoped-cluster.ts";
+import type { AdmissionRequest, UserInfo } from "../k8s/admission-review.ts";
+import { reviewAccess, toAccessReviewSpec } from "../plugin/access-review.ts";
+import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
+import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import { describeRequest, withRequestFields } from "./request-log.ts";
+import type { ReviewScope } from "./review-scope.ts";
+
+/**
+ * Valid key of an audit annotation: the name part of a metav1 qualified name. kube-apiserver adds the prefix
+ * (apiserver/pkg/audit/context.go, apimachinery/pkg/util/validation/validation.go).
+ */
+const ANNOTATION_KEY = /^[A-Za-z0-9](?:[A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
+
+/** Maximum number of denials, of warnings and of audit annotations that one plugin can add in a review. */
+const MAX_RESULTS = 100;
+
+/** Stands for all denials or warnings beyond `MAX_RESULTS`. */
+const OVERFLOW_MESSAGE = "and more";
+
+/** Maximum length of the text in a plugin's denial, warning or audit annotation, in characters. */
+const MAX_MESSAGE_LENGTH = 4_096;
+
+/** Largest value that Kubernetes accepts for `retryAfterSeconds`, which is a 32-bit integer. */
+const MAX_INT32 = 2 ** 31 - 1;
+
+/** The message and details passed to one `deny` call. */
+export interface Denial extends DenialDetails {
+  message: string;
+}
+
+/** The `ReviewContext` for one call of a handler, with what the handler reported and the means to end the call. */
+export interface HandlerContext {
+  readonly context: ReviewContext;
+  readonly findings: {
+    readonly denials: readonly Denial[];
+    readonly warnings: readonly string[];
+    readonly annotations: ReadonlyMap<string, string>;
+  };
+  /** Rethrows the error of an invalid call such as `deny("")`, so that catching it can't allow the request. */
+  throwIfMisused(): void;
+  /**
+   * Ends the review, so that the context's methods throw. For a timeout, pass `reason`: `signal` then aborts, and
+   * `deny`, `warn` and `audit` are only reported.
+   */
+  end(reason?: Error): void;
+}
+
+/**
+ * Creates the `ReviewContext` of a handler.
+ *
+ * @param timeoutAt - when the handler times out, on the clock of `performance.now()`
+ */
+export function createContext(
+  plugin: LoadedPlugin,
+  { sideEffects }: LoadedHook,
+  request: AdmissionRequest,
+  timeoutAt: number,
+  { observer, digits }: ReviewScope,
+): HandlerContext {
+  const { dryRun, userInfo } = request;
+  const denials: Denial[] = [];
+  const warnings: string[] = [];
+  const annotations = new Map<string, string>();
+  const controller = new AbortController();
+  let firstMisuse: Error | undefined;
+  let hasEnded = false;
+  const recordMisuse = (error: Error): Error => {
+    firstMisuse ??= error;
+    return error;
+  };
+  const recordInvalidArgument = (message: string) => recordMisuse(new GatewrightError("GW_INVALID_ARGUMENT", message));
+  const assertArgument = (isValid: boolean, message: string): void => {
+    if (!isValid) throw recordInvalidArgument(message);
+  };
+  const assertActive = (method: string): void => {
+    if (!hasEnded) return;
+    const { aborted: hasTimedOut } = controller.signal;
+    observer.callAfterEnd?.(plugin, method, request, hasTimedOut);
+    throw createEndedError(plugin, method, hasTimedOut);
+  };
+  // Don't throw after a timeout: the plugin has already failed, and an error in a callback would crash the process.
+  const acceptFinding = (method: string): boolean => {
+    if (hasEnded && controller.signal.aborted) observer.callAfterEnd?.(plugin, method, request, true);
+    else assertActive(method);
+    return !hasEnded;
+  };
+  // Convert to Unix time. Rounding down is safe: the deadline is less than a millisecond early.
+  const deadline = Math.floor(Date.now() + timeoutAt - performance.now());
+  const log = withRequestFields(plugin.log, describeRequest(request));
+  const context: ReviewContext = {
+    config: plugin.config,
+    state: plugin.state,
+    cluster: plugin.openCluster({
+      dryRun: dryRun === true,
+      sideEffects,
+      assertActive,
+      recordMisuse,
+      signal: controller.signal,
+      readDigits: digits?.size ? new Set([digits]) : undefined,
+    }),
+    log: plugin.secretGuard?.startReview(request, log) ?? log,
+    signal: controller.signal,
+    deadline,
+    can(action) {
+      assertActive("can");
+      return checkAccess(plugin, action, userInfo, controller.signal);
+    },
+    deny(message, details) {
+      if (!acceptFinding("deny")) return;
+      assertArgument(typeof message === "string" && message !== "", "a denial needs a message");
+      const issue = details === undefined ? undefined : findDenialIssue(details);
+      if (issue !== undefined) throw recordInvalidArgument(issue);
+      addDenial(denials, message, details);
+    },
+    warn(message) {
+      if (!acceptFinding("warn")) return;
+      assertArgument(typeof message === "string", "warn() needs a string");
+      if (warnings.length < MAX_RESULTS) warnings.push(shorten(message));
+      else if (warnings.length === MAX_RESULTS) warnings.push(OVERFLOW_MESSAGE);
+    },
+    audit(key, value) {
+      if (!acceptFinding("audit")) return;
+      assertArgument(
+        typeof key === "string" && ANNOTATION_KEY.test(key),
+        `audit key "${key}" is not valid: use at most 63 of [A-Za-z0-9_.-], with a letter or digit at ` +
+          "both ends (the API server adds the webhook's name)",
+      );
+      assertArgument(typeof value === "string", `audit value of "${key}" must be a string`);
+      if (annotations.has(key) || annotations.size < MAX_RESULTS) annotations.set(key, shorten(value));
+    },
+  };
+  return {
+    context,
+    findings: { denials, warnings, annotations },
+    throwIfMisused() {
+      if (firstMisuse !== undefined) throw firstMisuse;
+    },
+    end(reason) {
+      hasEnded = true;
+      if (reason !== undefined) controller.abort(reason);
+    },
+  };
+}
+
+function createEndedError({ name }: LoadedPlugin, method: string, hasTimedOut: boolean): Error {
+  const advice = hasTimedOut
+    ? "after its review had timed out: pass context.signal to slow calls"
+    : "after its review had finished: await all promises";
+  return new GatewrightError("GW_CONTEXT_ENDED", `plugin "${name}" called ${method}() ${advice}`);
+}
+
+/** Implements `can`. Invalid input throws instead of rejecting, so that a missing `await` doesn't hide it. */
+function checkAccess(
+  plugin: LoadedPlugin,
+  action: Parameters<ReviewContext["can"]>[0],
+  userInfo: UserInfo,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const spec = toAccessReviewSpec(action, userInfo);
+  const { connect } = plugin;
+  if (connect === undefined) {
+    const message =
+      `plugin "${plugin.name}" needs a cluster for can(): ` +
+      "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";
+    throw new GatewrightError("GW_CLUSTER_CONFIG", message);
+  }
+  const options = { signal, plugin: plugin.name };
+  return detach(plugin, async () => reviewAccess(await connect(), spec, options));
+}
+
+/** Records a denial. All denials beyond `MAX_RESULTS` are represented by a single placeholder. */
+function addDenial(denials: Denial[], message: string, { field, ...details }: DenialDetails = {}): void {
+  if (denials.length < MAX_RESULTS) {
+    denials.push({ ...details, message: shorten(message), ...(field && { field: shorten(field) }) });
+  } else if (denials.length === MAX_RESULTS) {
+    // Keep the reason, because a response is only `Invalid` if all of its denials are.
+    denials.push({ message: OVERFLOW_MESSAGE, ...(details.reason && { reason: details.reason }) });
+  }
+}
+
+/**
+ * Returns the text of a denial for the user: first the denied field, then the message. The field is left out if the
+ * message already names it. The server's response and the CLI both show this text, so change the wording only here.
+ * @internal
+ */
+export function formatDenial({ message, field }: Pick<Denial, "message" | "field">): string {
+  return field === undefined || mentionsField(message, field) ? message : `${field}: ${message}`;
+}
+
+/** Returns whether a message has the whole path of a field. A single word, such as `spec`, counts only at the start. */
+function mentionsField(message: string, field: string): boolean {
+  const isWord = /^\w+$/.test(field);
+  const parts = message.split(field);
+  // Each occurrence of the field lies between two parts. For a single word, look only at the first occurrence.
+  return parts.slice(1, isWord ? 2 : undefined).some((after, index) => {
+    const before = parts[index] ?? "";
+    const startsAtBoundary = isWord ? before === "" : !/[\w.-]$/.test(before);
+    const endsAtBoundary = !/^[\w-]/.test(after);
+    return startsAtBoundary && endsAtBoundary;
+  });
+}
+
+function shorten(message: string): string {
+  return message.length > MAX_MESSAGE_LENGTH ? `${message.slice(0, MAX_MESSAGE_LENGTH - 1)}…` : message;
+}
+
+/**
+ * Returns what is wrong with the details of a denial. kube-apiserver applies `failurePolicy` to a response that it
+ * cannot decode, so invalid values must not be sent.
+ */
+function findDenialIssue(details: DenialDetails | null): string | undefined {
+  if (typeof details !== "object" || details === null) {
+    return "the details of a denial must be { field, reason, code, retryAfterSeconds }";
+  }
+  for (const name of ["field", "reason"] as const) {
+    const { [name]: text } = details;
+    if (text !== undefined && typeof text !== "string") {
+      return `${name} of a denial must be a string, not ${typeof text}`;
+    }
+  }
+  const { code = 403, retryAfterSeconds = 0 } = details;
+  if (!isIntegerBetween(code, 400, 599)) {
+    return `the code of a denial must be from 400 to 599, not ${code}`;
+  }
+  if (!isIntegerBetween(retryAfterSeconds, 0, MAX_INT32)) {
+    return `retryAfterSeconds of a denial must be a whole number of seconds, not ${retryAfterSeconds}`;
+  }
+  return undefined;
+}
+
+function isIntegerBetween(value: number, min: number, max: number): boolean {
+  return Number.isInteger(value) && value >= min && value <= max;
+}

@@ -1,0 +1,223 @@
+import { clone } from "../json/clone.ts";
+import type { IntegerDigits } from "../json/exact-integers.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { workloadRules } from "../k8s/pod-template.ts";
+import { getAttributes, matchesAnyRule, matchesRule } from "../k8s/rule.ts";
+import { isMirrorPod } from "../k8s/workload.ts";
+import type { ClusterConnection } from "../plugin/connection.ts";
+import { type Phase, toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
+import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
+import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import { splitPhaseByHooks } from "../webhook/separate-versions.ts";
+import { findVersionMismatches } from "../webhook/version-mismatch.ts";
+import { mutate } from "./mutate.ts";
+import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
+import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
+import type { HandlerObserver, HandlerScheduler, ReviewScope } from "./review-scope.ts";
+import { validate } from "./validate.ts";
+
+const DEFAULT_TIMEOUT_MS = 10_000;
+
+/** The time limit of one review, and what `decodeReview` has found out about its request. @internal */
+export interface ReviewOptions {
+  /**
+   * Time for the review, in milliseconds.
+   * @default 10000
+   */
+  timeoutMs?: number;
+  /**
+   * Exact digits of the large integers in the request, as `decodeReview` returns them.
+   * @default none: JavaScript rounds large integers
+   */
+  digits?: IntegerDigits;
+  /**
+   * The reason why the request has no objects, as `decodeReview` returns it. The request is denied if an enforced
+   * plugin would review it.
+   */
+  tooComplex?: string | undefined;
+  /**
+   * Whether the request was just decoded from HTTP, so that the caller has no other use for it. Such a request is
+   * frozen in place, and starts in the current turn of the event loop. Any other is copied first, and may wait for a
+   * new turn.
+   * @default false
+   */
+  isFromHttp?: boolean;
+  /** Whether the request is as `JSON.parse` has left it, without cycles or class instances. @default isFromHttp */
+  isJson?: boolean;
+  /** The HTTP headers, for `aroundReview`. @default none */
+  headers?: Readonly<Record<string, string | string[] | undefined>>;
+  /** Set by the watchdog's layer. @default every handler starts right away */
+  scheduler?: HandlerScheduler;
+  /** Reserves memory for one more copy of the object, or returns false. @default there is always enough */
+  reserveCopy?: () => boolean;
+  /** Set for a call that another version has registered. @default the webhook's own plugins */
+  selection?: PluginSelection;
+}
+
+/** The plugins that a review can run. @internal */
+export interface PluginSelection {
+  readonly plugins: readonly LoadedPlugin[];
+  /** Returns the plugins for a request, in their configured order. */
+  match(request: AdmissionRequest): readonly LoadedPlugin[];
+  readonly reviewTemplate: PodTemplateReviewer | undefined;
+}
+
+/** Reviews a decoded request. @internal */
+export type ReviewHandler = (request: AdmissionRequest, options?: ReviewOptions) => Promise<Outcome>;
+
+/**
+ * Reviews the requests for one webhook in one phase, `mutate` or `validate`, with the plugins of the webhook.
+ * @internal
+ */
+export interface Reviewer {
+  readonly endpoint: WebhookEndpoint;
+  /** Reviews one request. Never rejects: the outcome has the errors of plugins. */
+  readonly review: ReviewHandler;
+  /** Returns the plugins that would review a request or its Pod template, with the enforcement that they have for it. */
+  select(request: AdmissionRequest): readonly Pick<LoadedPlugin, "name" | "enforcement">[];
+}
+
+/**
+ * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. The plugins
+ * need the `state` from their `setup`.
+ *
+ * @param connection - for exceptions that need the CronJob of a Job
+ * @param failOnVersionMismatch - see `PipelineOptions`
+ * @internal
+ */
+export function createReviewers(
+  webhooks: readonly LoadedWebhook[],
+  observer: HandlerObserver = {},
+  connection?: ClusterConnection,
+  failOnVersionMismatch = false,
+): ReadonlyMap<string, Reviewer> {
+  const reviewers = webhooks.flatMap((webhook) =>
+    (["mutate", "validate"] as const).flatMap((phase) =>
+      // A webhook usually has one endpoint for a phase, but hooks for different versions of a resource need their own.
+      splitPhaseByHooks(webhook, phase).map((endpointWebhook) => {
+        const reviewTemplate = phase === "validate" ? createPodTemplateReviewer(endpointWebhook, webhooks) : undefined;
+        const endpoint = toEndpoint(endpointWebhook, phase);
+        return createReviewer(endpoint, endpointWebhook.plugins, {
+          observer,
+          reviewTemplate,
+          connection,
+          failOnVersionMismatch,
+        });
+      }),
+    ),
+  );
+  return new Map(reviewers.map((reviewer) => [reviewer.endpoint.path, reviewer]));
+}
+
+interface ReviewerOptions {
+  readonly observer: HandlerObserver;
+  readonly reviewTemplate: PodTemplateReviewer | undefined;
+  readonly connection: ClusterConnection | undefined;
+  readonly failOnVersionMismatch: boolean;
+}
+
+function createReviewer(
+  endpoint: WebhookEndpoint,
+  plugins: readonly LoadedPlugin[],
+  { observer, connection, failOnVersionMismatch, ...own }: ReviewerOptions,
+): Reviewer {
+  const { phase } = endpoint;
+  // Copy the rules, because they are frozen, and V8 reads frozen arrays several times slower.
+  const allRules = plugins.flatMap((plugin) =>
+    structuredClone(plugin[phase]?.rules ?? []).map((rule) => ({ plugin, rule })),
+  );
+  const hasExceptions = plugins.some(({ exceptions }) => exceptions.length > 0);
+  const ownSelection: PluginSelection = { plugins, match: matchPlugins, reviewTemplate: own.reviewTemplate };
+
+  /** Returns the plugins whose rules match a request, in their configured order, or else any version mismatches. */
+  function matchPlugins(request: AdmissionRequest): LoadedPlugin[] {
+    const attributes = getAttributes(request);
+    const matchedRules = allRules.filter(({ rule }) => matchesRule(rule, attributes));
+    const matched = [...new Set(matchedRules.map(({ plugin }) => plugin))];
+    return matched.length > 0 ? matched : listMismatches(request);
+  }
+
+  function listMismatches(request: AdmissionRequest): LoadedPlugin[] {
+    // With `Exact`, the administrator has chosen to let other versions pass.
+    if (!failOnVersionMismatch || endpoint.matchPolicy === "Exact") return [];
+    // A correct registration sends such a request too, such as an apps/v1 workload beside a rule for `*/v1alpha1/*`.
+    if (matchesAnyRule(endpoint.rules, request)) return [];
+    return findVersionMismatches(plugins, phase, request);
+  }
+
+  async function review(received: AdmissionRequest, options: ReviewOptions = {}): Promise<Outcome> {
+    const {
+      timeoutMs = DEFAULT_TIMEOUT_MS,
+      digits,
+      tooComplex,
+      scheduler,
+      reserveCopy,
+      isFromHttp = false,
+      isJson = isFromHttp,
+      selection = ownSelection,
+    } = options;
+    const { reviewTemplate } = selection;
+    const deadline = performance.now() + timeoutMs;
+    const scope: ReviewScope = { deadline, observer, scheduler, digits, reserveCopy, isJson };
+    const request = isFromHttp ? received : copyRequest(received);
+
+    let matched = selection.match(request);
+    // A mirror Pod is already running. Only audit it, because a patch or a denial would just hide it from the API.
+    if (isMirrorPod(request)) matched = phase === "mutate" ? [] : matched.map(toAuditingPlugin);
+    if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
+    // Include the plugins for Pod templates, or an oversized workload would bypass them.
+    if (tooComplex !== undefined) matched = [...matched, ...findSkippedTemplatePlugins(selection, request)];
+    if (hasExceptions || selection !== ownSelection) {
+      const cronJob = await findCronJob(matched, request, connection);
+      matched = applyExceptions(matched, request, Date.now(), cronJob);
+    }
+
+    if (tooComplex !== undefined) return handleTooComplex(matched, phase, tooComplex);
+    if (phase === "mutate") {
+      const isSecret = request.resource.resource === "secrets";
+      return combineResults(await mutate(matched, request, scope), phase, isSecret);
+    }
+    if (reviewTemplate === undefined) return combineResults(await validate(matched, request, scope), phase);
+    // Run both in parallel, so that a hanging plugin for the workload doesn't use up the time of those for its Pods.
+    const results = await Promise.all([validate(matched, request, scope), reviewTemplate(request, scope)]);
+    return combineResults(results.flat(), phase);
+  }
+
+  function select(request: AdmissionRequest): readonly LoadedPlugin[] {
+    const selected = [...matchPlugins(request), ...findSkippedTemplatePlugins(ownSelection, request)];
+    return applyExceptions(selected, request, Date.now());
+  }
+
+  return { endpoint, review, select };
+}
+
+/** Drops the mutators too, which would otherwise run before an unenforced validator. */
+function toAuditingPlugin(plugin: LoadedPlugin): LoadedPlugin {
+  return { ...plugin, mutate: undefined, enforcement: plugin.enforcement === "enforce" ? "audit" : plugin.enforcement };
+}
+
+/** Returns the plugins that would have reviewed a workload's Pod template, if the workload weren't too complex. */
+function findSkippedTemplatePlugins(
+  { plugins, reviewTemplate }: PluginSelection,
+  request: AdmissionRequest,
+): LoadedPlugin[] {
+  if (reviewTemplate === undefined || !matchesAnyRule(workloadRules, request)) return [];
+  return plugins.filter(({ podTemplates }) => podTemplates !== "off").map(toTemplatePlugin);
+}
+
+/** Copies a request so that the review doesn't freeze the caller's objects. Frozen fields are shared. */
+function copyRequest(request: AdmissionRequest): AdmissionRequest {
+  const fields = Object.entries(request).map(([key, value]) => [key, Object.isFrozen(value) ? value : clone(value)]);
+  return Object.fromEntries(fields) as AdmissionRequest;
+}
+
+/**
+ * Denies a request whose objects are too complex to review. The denial is attributed to the first enforced plugin, if
+ * there is one. An error would fail open with `failurePolicy: Ignore`.
+ */
+function handleTooComplex(plugins: readonly LoadedPlugin[], phase: Phase, reason: string): Outcome {
+  const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
+  if (plugin === undefined) return ALLOWED;
+  const message = `the object is too complex to review: ${reason}`;
+  return combineResults([{ plugin, denials: [{ message }], changes: [], warnings: [], annotations: new Map() }], phase);
+}
