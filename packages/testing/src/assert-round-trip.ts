@@ -1,9 +1,8 @@
 import { AssertionError } from "node:assert";
 import { ConfigurationError, type Conversion, type KubernetesObject } from "@gatewright/core";
 import { validateConversions } from "@gatewright/core/config";
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { copyJson, getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 import { convertObject } from "@gatewright/core/review";
-import { copyJson, getPath } from "@gatewright/simulator/unstructured";
 import { formatPath, listFields, omit, type Path, setAt } from "./objects/changes.ts";
 
 interface PartialObject {

@@ -2,6 +2,16 @@
 
 export { findClosestMatch } from "../diagnostics/suggest.ts";
 export { toCompactObject } from "../json/clone.ts";
+export {
+  asArray,
+  asNumber,
+  asObject,
+  asString,
+  asStringMap,
+  asStrings,
+  copyJson,
+  getPath,
+} from "../json/unstructured.ts";
 export { isEqualData, isRecord } from "../json/values.ts";
 export { applyPatch } from "../k8s/apply-patch.ts";
 export {

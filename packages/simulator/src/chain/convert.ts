@@ -1,12 +1,11 @@
 import type { AdmissionObject, AdmissionRequest, Conversion } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/k8s";
+import { asObject, getPath, isEqualData } from "@gatewright/core/k8s";
 import { convertObject } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import { applyFieldDefaults } from "../defaults/defaults.ts";
 import { getVersionSchema } from "../defaults/schema-defaults.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asAdmissionObject, asKubernetesObject } from "../objects/source-object.ts";
-import { asObject, getPath } from "../objects/unstructured.ts";
 
 /**
  * Returns an object in another API version, or undefined if its fields in that version are unknown.

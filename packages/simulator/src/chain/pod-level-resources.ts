@@ -1,7 +1,6 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { parseQuantity, sumContainerResources } from "@gatewright/core/k8s";
+import { asObject, getPath, parseQuantity, sumContainerResources } from "@gatewright/core/k8s";
 import { type Fields, getContainers } from "../defaults/fields.ts";
-import { asObject, getPath } from "../objects/unstructured.ts";
 
 const OVERCOMMITTED = ["cpu", "memory"];
 

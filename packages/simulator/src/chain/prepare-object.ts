@@ -5,14 +5,23 @@
  */
 
 import { type AdmissionObject, type AdmissionRequest, clone } from "@gatewright/core";
-import { isEqualData, isRecord, NAME_LABEL } from "@gatewright/core/k8s";
+import {
+  asArray,
+  asObject,
+  asString,
+  asStringMap,
+  asStrings,
+  getPath,
+  isEqualData,
+  isRecord,
+  NAME_LABEL,
+} from "@gatewright/core/k8s";
 import { setStoredVersions, TEMPLATE_GENERATION_ANNOTATION } from "../defaults/defaults.ts";
 import { OBJECTS } from "../defaults/defaults-table.ts";
 import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "../defaults/fields.ts";
 import { findCrdVersion } from "../defaults/schema-defaults.ts";
 import { addEmptyFields, getShapes } from "../defaults/shapes.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
-import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "../objects/unstructured.ts";
 import { setPodLevelResources } from "./pod-level-resources.ts";
 import { getQosClass } from "./qos-class.ts";
 import { toValidatingRequest } from "./validating-request.ts";

@@ -1,6 +1,5 @@
-import { parseQuantity } from "@gatewright/core/k8s";
+import { asObject, getPath, parseQuantity } from "@gatewright/core/k8s";
 import { getContainers } from "../defaults/fields.ts";
-import { asObject, getPath } from "../objects/unstructured.ts";
 
 /** Returns the quality of service class that the API server gives a Pod. @internal */
 export function getQosClass(pod: unknown): "BestEffort" | "Burstable" | "Guaranteed" {

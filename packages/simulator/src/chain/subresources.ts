@@ -5,10 +5,9 @@
  * `statusStrategy` in apiextensions-apiserver/pkg/registry/customresource
  */
 import { type AdmissionObject, type AdmissionRequest, clone } from "@gatewright/core";
-import { isCustomGroup, isEqualData, isRecord } from "@gatewright/core/k8s";
+import { asArray, isCustomGroup, isEqualData, isRecord } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
 import type { Fields } from "../defaults/fields.ts";
-import { asArray } from "../objects/unstructured.ts";
 
 /** The subresources that can change only these fields. `*` stands for the items of a list. */
 const KEPT_FIELDS: Readonly<Record<string, readonly string[]>> = {

@@ -1,9 +1,8 @@
 /** What `kubectl apply` does to an existing object. Source: k8s.io/apimachinery/pkg/util/strategicpatch */
 import type { AdmissionObject } from "@gatewright/core";
-import { isRecord } from "@gatewright/core/k8s";
+import { asArray, asObject, getPath, isRecord } from "@gatewright/core/k8s";
 import { getShapes, type Shape } from "../defaults/shapes.ts";
 import { getValue } from "../objects/field-paths.ts";
-import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 
 /** The metadata that only the API server writes. Objects that were exported from a cluster have these fields. */
 const SYSTEM_FIELDS = new Set([

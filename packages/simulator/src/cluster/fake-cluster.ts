@@ -6,7 +6,7 @@ import type {
   UserInfo,
 } from "@gatewright/core";
 import { ACCESS_REVIEWS, type CallOptions, type WatchEvent } from "@gatewright/core/cluster";
-import { copyJson } from "../objects/unstructured.ts";
+import { copyJson } from "@gatewright/core/k8s";
 import { connectionClosed, notAllowed, notServed } from "./errors.ts";
 import { createObjectStore } from "./object-store.ts";
 import { ObjectWriter } from "./object-writer.ts";

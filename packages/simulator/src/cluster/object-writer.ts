@@ -1,10 +1,9 @@
 import type { KubernetesObject } from "@gatewright/core";
 import type { ClusterDeleteOptions } from "@gatewright/core/cluster";
-import { isEqualData, NAME_LABEL } from "@gatewright/core/k8s";
+import { copyJson, isEqualData, NAME_LABEL } from "@gatewright/core/k8s";
 import { applyDefaults } from "../defaults/defaults.ts";
 import { asAdmissionObject, asKubernetesObject } from "../objects/source-object.ts";
 import { getTimestamp, MAX_GENERATE_NAME_LENGTH } from "../objects/system-metadata.ts";
-import { copyJson } from "../objects/unstructured.ts";
 import {
   alreadyExists,
   conflict,

@@ -1,6 +1,6 @@
 import { type KubernetesObject, parseLabelSelector } from "@gatewright/core";
 import type { WatchEvent, WatchOptions } from "@gatewright/core/cluster";
-import { copyJson } from "../objects/unstructured.ts";
+import { copyJson } from "@gatewright/core/k8s";
 import { expired } from "./errors.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Simulates the API server's built-in admission plugins that mutate new objects. */
 import { type AdmissionObject, clone } from "@gatewright/core";
-import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
+import { asArray, asObject, asString, getPath } from "@gatewright/core/k8s";
 import { asRecords, type Fields, getContainers } from "./fields.ts";
 
 const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";

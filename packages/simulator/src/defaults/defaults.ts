@@ -1,7 +1,14 @@
 import { type AdmissionObject, clone } from "@gatewright/core";
-import { isCustomGroup, isEqualData, isRecord, NAME_LABEL, setPodOnlyDefaults } from "@gatewright/core/k8s";
+import {
+  asObject,
+  getPath,
+  isCustomGroup,
+  isEqualData,
+  isRecord,
+  NAME_LABEL,
+  setPodOnlyDefaults,
+} from "@gatewright/core/k8s";
 import { encodeBase64 } from "../objects/base64.ts";
-import { asObject, getPath } from "../objects/unstructured.ts";
 import { type ListObjects, runAdmissionPlugins } from "./admission-plugins.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 import { addMetadata, asRecords, type Fields, getContainers, sortKeys } from "./fields.ts";

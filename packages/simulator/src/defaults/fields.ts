@@ -1,6 +1,5 @@
 /** Helpers for editing decoded objects in place. The objects aren't validated, so any field can have any type. */
-import { isRecord, toCompactObject } from "@gatewright/core/k8s";
-import { asArray, asObject } from "../objects/unstructured.ts";
+import { asArray, asObject, isRecord, toCompactObject } from "@gatewright/core/k8s";
 
 export type Fields = Record<string, unknown>;
 

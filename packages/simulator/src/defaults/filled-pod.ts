@@ -4,9 +4,8 @@
  * Source: kubernetes/plugin/pkg/admission/{limitranger,priority,runtimeclass,serviceaccount} and kubernetes/pkg/controller
  */
 import { type AdmissionObject, clone } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/k8s";
+import { asArray, asObject, asString, getPath, isEqualData } from "@gatewright/core/k8s";
 import { getValue, toPointer } from "../objects/field-paths.ts";
-import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
 import { removeToken } from "./admission-plugins.ts";
 import { addMetadata, asRecords, type Fields, getContainers } from "./fields.ts";
 

@@ -1,6 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { isRecord, toCompactObject } from "@gatewright/core/k8s";
-import { asArray, asObject, getPath } from "../objects/unstructured.ts";
+import { asArray, asObject, getPath, isRecord, toCompactObject } from "@gatewright/core/k8s";
 import { decode } from "./shapes.ts";
 
 const PRESERVE_UNKNOWN_FIELDS = "x-kubernetes-preserve-unknown-fields";

@@ -1,7 +1,7 @@
+import { asArray, getPath } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createGivenCluster } from "../cluster/given-cluster.ts";
-import { asArray, getPath } from "../objects/unstructured.ts";
 import { createSubjects } from "./create-subjects.ts";
 import { parseManifests } from "./parse-manifests.ts";
 

@@ -1,7 +1,6 @@
-import { isRecord } from "@gatewright/core/k8s";
+import { asArray, asObject, asString, getPath, isRecord } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
 import type { SourceObject } from "../objects/source-object.ts";
-import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
 import { decodeDocument, resolveScalar } from "./decode-document.ts";
 import { type ParsedDocument, parseDocument } from "./parse-document.ts";
 import { type DocumentText, splitDocuments } from "./split-documents.ts";

@@ -1,7 +1,6 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { getPlural } from "@gatewright/core/k8s";
+import { asString, getPath, getPlural } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
-import { asString, getPath } from "../objects/unstructured.ts";
 
 export interface ObjectResource {
   /** `apps/v1/deployments` */

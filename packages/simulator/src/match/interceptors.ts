@@ -1,7 +1,16 @@
-import { type AnyRule, isRecord } from "@gatewright/core/k8s";
+import {
+  type AnyRule,
+  asArray,
+  asNumber,
+  asObject,
+  asString,
+  asStringMap,
+  asStrings,
+  getPath,
+  isRecord,
+} from "@gatewright/core/k8s";
 import { type Selector, toSelector } from "../objects/label-selector.ts";
 import type { SourceObject } from "../objects/source-object.ts";
-import { asArray, asNumber, asObject, asString, asStringMap, asStrings, getPath } from "../objects/unstructured.ts";
 
 // The API server's defaults.
 const DEFAULT_TIMEOUT_SECONDS = 10;

@@ -1,8 +1,17 @@
 import { builtinResources } from "@gatewright/core";
-import { getPlural, isCustomGroup, NAME_LABEL, type ServedResource } from "@gatewright/core/k8s";
+import {
+  asArray,
+  asObject,
+  asString,
+  asStringMap,
+  getPath,
+  getPlural,
+  isCustomGroup,
+  NAME_LABEL,
+  type ServedResource,
+} from "@gatewright/core/k8s";
 import type { LabelMap } from "./label-selector.ts";
 import type { SourceObject } from "./source-object.ts";
-import { asArray, asObject, asString, asStringMap, getPath } from "./unstructured.ts";
 
 const BUILTIN_PLURALS = new Set(builtinResources.map(({ resource }) => resource));
 const BUILTIN_RESOURCES = indexResources(builtinResources);

@@ -1,5 +1,5 @@
+import { getPath } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
-import { getPath } from "./unstructured.ts";
 
 /** Matches `labels`, `[0]` or `["app"]` in the path of a field. Captures a key in brackets, without its quotes. */
 const FIELD_SEGMENTS = /\[["']?([^\]]*?)["']?\]|[^.[\]]+/g;

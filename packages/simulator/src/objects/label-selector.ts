@@ -1,5 +1,12 @@
-import type { LabelRequirement } from "@gatewright/core/k8s";
-import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "./unstructured.ts";
+import {
+  asArray,
+  asObject,
+  asString,
+  asStringMap,
+  asStrings,
+  getPath,
+  type LabelRequirement,
+} from "@gatewright/core/k8s";
 
 /**
  * A Kubernetes LabelSelector as a list of requirements. All requirements must match, so an empty list matches

@@ -1,5 +1,5 @@
 import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
-import { asString, getPath } from "./unstructured.ts";
+import { asString, getPath } from "@gatewright/core/k8s";
 
 /** A Kubernetes object from a cluster or a file, and its location in the file. @internal */
 export interface SourceObject {

@@ -1,9 +1,8 @@
 /** Finds common errors for which the API server rejects an object. Plugins would allow such objects, or throw. */
 import { type AdmissionObject, builtinResources } from "@gatewright/core";
-import { getPlural, isRecord, KUBERNETES_VERSION, toApiVersion } from "@gatewright/core/k8s";
+import { asArray, getPath, getPlural, isRecord, KUBERNETES_VERSION, toApiVersion } from "@gatewright/core/k8s";
 import { getTemplatePath } from "../defaults/defaults.ts";
 import { OBJECTS } from "../defaults/defaults-table.ts";
-import { asArray, getPath } from "../objects/unstructured.ts";
 import { checkFields, type FieldIssue } from "./check-fields.ts";
 import { findMisspelling } from "./find-misspelling.ts";
 

@@ -1,7 +1,7 @@
 import { definePlugin, type KubernetesObject, type WebhookOptions } from "@gatewright/core";
+import { copyJson } from "@gatewright/core/k8s";
 import { createPipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
-import { copyJson } from "@gatewright/simulator/unstructured";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod, pods, wellBehaved } from "../../test/pods.ts";

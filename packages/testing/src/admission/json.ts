@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { copyJson } from "@gatewright/simulator/unstructured";
+import { copyJson } from "@gatewright/core/k8s";
 
 /** One operation of a JSON Patch (RFC 6902). The fields are not validated. */
 export interface JsonPatchOperation {

@@ -1,6 +1,5 @@
 import type { AdmissionObject, AdmissionRequest, Operation } from "@gatewright/core";
-import { createRequest } from "@gatewright/core/k8s";
-import { copyJson } from "@gatewright/simulator/unstructured";
+import { copyJson, createRequest } from "@gatewright/core/k8s";
 import { findBuiltin, inferResource, isNamespaced, parseResource } from "./resources.ts";
 import { findSubresourceAdvice, toWorkloadScale } from "./subresources.ts";
 import { createUserInfo, type UserOptions } from "./user-info.ts";

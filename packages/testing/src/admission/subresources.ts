@@ -1,7 +1,6 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { toResourceKey } from "@gatewright/core/k8s";
+import { asStringMap, getPath, toResourceKey } from "@gatewright/core/k8s";
 import { formatSelector, toSelector } from "@gatewright/simulator";
-import { asStringMap, getPath } from "@gatewright/simulator/unstructured";
 import { findBuiltin } from "./resources.ts";
 
 /** The subresources that take another kind than their resource, and the calls that build their requests. */

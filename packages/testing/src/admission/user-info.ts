@@ -1,5 +1,5 @@
 import type { UserInfo } from "@gatewright/core";
-import { copyJson } from "@gatewright/simulator/unstructured";
+import { copyJson } from "@gatewright/core/k8s";
 
 export const DEFAULT_USERNAME = "alice";
 /** Matches a service account as `namespace:name`. */

@@ -1,5 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath } from "@gatewright/core/k8s";
 import { describeChanges, listFields, type Path, setAt, toFieldName } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { isKnownKind } from "../objects/shapes.ts";

@@ -1,6 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isEqualData } from "@gatewright/core/k8s";
 import {
   applyChanges,
   type Cause,

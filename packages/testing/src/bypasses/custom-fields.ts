@@ -1,6 +1,5 @@
 import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
-import { isRecord } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isRecord } from "@gatewright/core/k8s";
 import { listAt, type Path } from "../objects/changes.ts";
 import type { Writer } from "../objects/fields.ts";
 import type { Attempt } from "./attempt.ts";

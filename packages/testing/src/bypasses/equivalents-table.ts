@@ -1,5 +1,5 @@
 import { parseQuantity } from "@gatewright/core";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath } from "@gatewright/core/k8s";
 import { type Fields, listAt } from "../objects/changes.ts";
 
 /**

@@ -1,6 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 import {
   type Change,
   copyFields,

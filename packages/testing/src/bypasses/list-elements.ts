@@ -1,8 +1,7 @@
 /** The helpers of the searches that move an element within its list. */
 
 import type { AdmissionObject } from "@gatewright/core";
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
 import { CONTAINER_LISTS, type Fields, listAt, type Path } from "../objects/changes.ts";
 import { isKnownKind } from "../objects/shapes.ts";

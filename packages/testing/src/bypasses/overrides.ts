@@ -1,6 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isEqualData } from "@gatewright/core/k8s";
 import { describeChanges, listAt, type Path, setAt, toFieldName } from "../objects/changes.ts";
 import { toCreateCommand } from "../objects/commands.ts";
 import { createValidator } from "../objects/validation.ts";

@@ -1,5 +1,5 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,

@@ -1,5 +1,4 @@
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { copyJson, getPath } from "@gatewright/simulator/unstructured";
+import { copyJson, getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 
 export type Fields = Record<string, unknown>;
 export type Path = readonly (string | number)[];

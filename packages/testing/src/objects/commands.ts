@@ -1,7 +1,6 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
-import { isCustomGroup, isRecord } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isCustomGroup, isRecord } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
 import { applyChanges, type Change, CONTAINER_LISTS, type Fields, listChanges, type Path } from "./changes.ts";
 

@@ -1,8 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { delimiter, dirname } from "node:path";
 import { type AdmissionObject, builtinResources } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isEqualData } from "@gatewright/core/k8s";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";

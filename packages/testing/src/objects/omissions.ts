@@ -1,6 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 import { applyChanges, type Change, omit, type Path, toFieldName } from "./changes.ts";
 import { getShapes, isKnownKind, listParts, type Part, toDefaulted } from "./shapes.ts";
 import { createValidator, listIssues } from "./validation.ts";

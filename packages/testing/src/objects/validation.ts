@@ -1,7 +1,6 @@
 import { type AdmissionObject, parseQuantity } from "@gatewright/core";
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 import { getQosClass, withPodLevelResources } from "@gatewright/simulator";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { CONTAINER_LISTS, type Fields, listAt, type Path } from "./changes.ts";
 import { getShapes, listParts, type Part, toDefaulted } from "./shapes.ts";
 

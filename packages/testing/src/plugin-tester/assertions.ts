@@ -1,6 +1,6 @@
 import { AssertionError } from "node:assert";
 import type { AdmissionObject } from "@gatewright/core";
-import { copyJson } from "@gatewright/simulator/unstructured";
+import { copyJson } from "@gatewright/core/k8s";
 import { type AdmissionResult, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { isEqualJson } from "../admission/json.ts";
 import { withNamespace } from "../admission/requests.ts";

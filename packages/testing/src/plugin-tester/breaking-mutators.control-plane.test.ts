@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import {

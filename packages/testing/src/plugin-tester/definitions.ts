@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { AdmissionRequest, ClusterSource, KubernetesObject } from "@gatewright/core";
-import { isCustomGroup } from "@gatewright/core/k8s";
+import { copyJson, getPath, isCustomGroup } from "@gatewright/core/k8s";
 import { parseManifests } from "@gatewright/simulator/manifests";
-import { copyJson, getPath } from "@gatewright/simulator/unstructured";
 import { findDefinition } from "../admission/defaults.ts";
 import { findBuiltin } from "../admission/resources.ts";
 import { listAt } from "../objects/changes.ts";

@@ -1,7 +1,6 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { includesValue } from "@gatewright/core/k8s";
+import { getPath, includesValue } from "@gatewright/core/k8s";
 import type { Pipeline } from "@gatewright/core/review";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { listAt } from "../objects/changes.ts";
 import type { Problem } from "./assertions.ts";
 

@@ -1,6 +1,6 @@
 import type { X509Certificate } from "node:crypto";
+import { asArray, asString, asStrings, getPath } from "@gatewright/core/k8s";
 import { readCertificates } from "@gatewright/core/tls";
-import { asArray, asString, asStrings, getPath } from "@gatewright/simulator/unstructured";
 import { hasPrivateKey } from "../files/has-private-key.ts";
 import { findBackend, type Inventory } from "./inventory.ts";
 import type { Webhook } from "./webhooks.ts";

@@ -1,5 +1,5 @@
 import type { ServerDescription } from "@gatewright/core";
-import { matchesLabels } from "@gatewright/core/k8s";
+import { asArray, asNumber, asStringMap, asStrings, getPath, matchesLabels } from "@gatewright/core/k8s";
 import {
   type ClusterObjects,
   indexClusterObjects,
@@ -9,7 +9,6 @@ import {
   type SourceObject,
   toSelector,
 } from "@gatewright/simulator";
-import { asArray, asNumber, asStringMap, asStrings, getPath } from "@gatewright/simulator/unstructured";
 import { createIndex } from "./create-index.ts";
 import type { Webhook } from "./webhooks.ts";
 

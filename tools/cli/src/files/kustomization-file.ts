@@ -1,6 +1,6 @@
 import { dirname, resolve } from "node:path";
+import { getPath } from "@gatewright/core/k8s";
 import { type Place, parseManifests } from "@gatewright/simulator/manifests";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { readRegularFile } from "./read-regular-file.ts";
 
 /** Matches the name of the file that tells kustomize how to build a folder. */

@@ -1,9 +1,9 @@
 import { stat } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesObject } from "@gatewright/core";
+import { asString, getPath } from "@gatewright/core/k8s";
 import type { SourceObject } from "@gatewright/simulator";
 import type { Place } from "@gatewright/simulator/manifests";
-import { asString, getPath } from "@gatewright/simulator/unstructured";
 import jsonPatch from "fast-json-patch";
 import { readRegularFile } from "./read-regular-file.ts";
 

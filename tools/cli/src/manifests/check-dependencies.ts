@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { createIssue, type LocatedIssue } from "@gatewright/core/config";
+import { asObject } from "@gatewright/core/k8s";
 import { type InspectedConfigFile, listFeatures } from "@gatewright/server/config";
 import { getInstallAdvice } from "@gatewright/server/program";
-import { asObject } from "@gatewright/simulator/unstructured";
 import { up as findUp } from "empathic/find";
 
 /**

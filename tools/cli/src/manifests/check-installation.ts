@@ -1,8 +1,8 @@
 import { isAbsolute, posix } from "node:path";
 import { findQuantityIssues } from "@gatewright/core";
 import { createIssue, type LocatedIssue, toJsonPointer } from "@gatewright/core/config";
+import { asObject, asString } from "@gatewright/core/k8s";
 import type { ConfigFile } from "@gatewright/server";
-import { asObject, asString } from "@gatewright/simulator/unstructured";
 import { DEFAULT_NAME, DEFAULT_PORT, getDefaultNamespace } from "../arguments/cluster.ts";
 import { DEFAULT_SERVICE_PORT, monitoringKeys, paths } from "./installation.ts";
 import { isLoopback } from "./loopback.ts";

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
+import { asObject, asString, getPath } from "@gatewright/core/k8s";
 import type { SourceObject } from "@gatewright/simulator";
-import { asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import { type Manifests, type ReadOptions, readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";

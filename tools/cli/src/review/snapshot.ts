@@ -1,8 +1,7 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
+import { asArray, asObject, isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { formatYaml } from "@gatewright/simulator/manifests";
-import { asArray, asObject } from "@gatewright/simulator/unstructured";
 import type { ShowProgress } from "../terminal/progress.ts";
 import { listReads, toSelectionRecord } from "./snapshot-selection.ts";
 

@@ -1,4 +1,4 @@
-import { asObject, getPath } from "@gatewright/simulator/unstructured";
+import { asObject, getPath } from "@gatewright/core/k8s";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { oneLine } from "../terminal/escape.ts";
 import type { Schema } from "./schema.ts";

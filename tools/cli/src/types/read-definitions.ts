@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
+import { getPath } from "@gatewright/core/k8s";
 import type { SourceObject } from "@gatewright/simulator";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import { readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { getPath } from "@gatewright/simulator/unstructured";
+import { getPath } from "@gatewright/core/k8s";
 
 const DEFAULT_REVISION_HISTORY_LIMIT = 10;
 const DEFAULT_BACKOFF_LIMIT = 6;

@@ -1,6 +1,5 @@
-import { isCustomGroup } from "@gatewright/core/k8s";
+import { getPath, isCustomGroup } from "@gatewright/core/k8s";
 import type { InterceptorRule } from "@gatewright/simulator";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { indexInterceptors } from "../candidates.ts";
 import { type Check, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { createExampleRequest, type Request } from "../request.ts";

@@ -1,6 +1,5 @@
-import { matchesLabels, NAME_LABEL } from "@gatewright/core/k8s";
+import { getPath, matchesLabels, NAME_LABEL } from "@gatewright/core/k8s";
 import { formatSelector, type Interceptor, type NamedObject, type Selector, toSelector } from "@gatewright/simulator";
-import { getPath } from "@gatewright/simulator/unstructured";
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
 import type { Location } from "../finding.ts";
 import { createLocation, getLocation } from "../location.ts";

@@ -1,6 +1,5 @@
-import { matchesLabels } from "@gatewright/core/k8s";
+import { asArray, asObject, asString, getPath, matchesLabels } from "@gatewright/core/k8s";
 import { type LabelMap, type NamedObject, toSelector } from "@gatewright/simulator";
-import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import type { Inventory, Workload } from "../inventory.ts";
 
 /** A ResourceQuota that rejects Pods if they do not specify their CPU or memory, and the affected workloads. */

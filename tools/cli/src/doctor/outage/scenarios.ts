@@ -1,6 +1,5 @@
-import { isCustomGroup, toResourceKey } from "@gatewright/core/k8s";
+import { asString, getPath, isCustomGroup, toResourceKey } from "@gatewright/core/k8s";
 import type { LabelMap } from "@gatewright/simulator";
-import { asString, getPath } from "@gatewright/simulator/unstructured";
 import { indexRequests } from "../candidates.ts";
 import { createIndex } from "../create-index.ts";
 import { type Backend, findBackend, type Inventory, type Workload } from "../inventory.ts";

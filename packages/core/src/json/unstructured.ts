@@ -2,7 +2,7 @@
  * Reads fields of Kubernetes objects that nobody has validated, like apimachinery's package `unstructured`. A value of
  * the wrong type counts as missing.
  */
-import { isRecord } from "@gatewright/core/k8s";
+import { isRecord } from "./values.ts";
 
 /** Returns the value if it is an object, and `{}` otherwise, including for arrays and null. @internal */
 export function asObject(value: unknown): Readonly<Record<string, unknown>> {
