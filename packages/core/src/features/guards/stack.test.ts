@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mock } from "node:test";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -16,4 +17,13 @@ describe("the watchdog's stack inspection", () => {
       expect(exec.mock.callCount()).to.equal(0);
     });
   }
+
+  it("counts the log's output as the runtime, which is unsafe to terminate", () => {
+    const site = {
+      getFileName: () => import.meta.resolve("../telemetry/log-output.ts"),
+      getFunctionName: () => "write",
+    };
+    expect(existsSync(new URL(site.getFileName()))).to.equal(true);
+    expect(getActivity([site as NodeJS.CallSite])).to.equal("runtime");
+  });
 });

@@ -64,7 +64,7 @@ export function getActivity(sites: Stack): "loading" | "runtime" | "other" {
   // Built-in functions have no file name. If no frame has one, assume that the code is inside Node.
   const innermost = sites.map((site) => site.getFileName()).find(Boolean) ?? "node:";
   const path = innermost.replaceAll("\\", "/");
-  const isLogger = ["/pino/", "/sonic-boom/", "/server/log-output."].some((part) => path.includes(part));
+  const isLogger = ["/pino/", "/sonic-boom/", "/telemetry/log-output."].some((part) => path.includes(part));
   return path.startsWith("node:") || isLogger ? "runtime" : "other";
 }
 
