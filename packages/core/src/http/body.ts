@@ -67,11 +67,6 @@ export function readBody(ctx: HttpContext, maxBytes: number, buffers: Buffers): 
   });
 }
 
-/** Returns the total size of a body's chunks, in bytes. */
-export function countBytes(chunks: readonly Buffer[]): number {
-  return chunks.reduce((sum, { length }) => sum + length, 0);
-}
-
 /** Returns the body that the application has already read. A parsed body won't do: its large integers are rounded. */
 function getRawBody({ req, request }: HttpContext): Buffer {
   // Google's Functions Framework and NestJS set `req.rawBody`, `express.raw()` sets `req.body`, and Koa's parsers set

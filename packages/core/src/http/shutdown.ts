@@ -1,6 +1,5 @@
 import type { Server } from "node:https";
 import type { Socket } from "node:net";
-import type { ServerOptions } from "../server/options.ts";
 
 /**
  * Default time for which a server still handles new requests during its shutdown, in seconds. kube-proxy and API
@@ -33,7 +32,7 @@ export function createShutdown(
   {
     gracePeriodSeconds = DEFAULT_GRACE_SECONDS,
     drainSeconds = DEFAULT_DRAIN_SECONDS,
-  }: NonNullable<ServerOptions["shutdown"]> = {},
+  }: { gracePeriodSeconds?: number; drainSeconds?: number } = {},
   whileServing: () => Promise<void> = async () => {},
 ): Shutdown {
   // During its TLS handshake, a connection is only in the first set.

@@ -1,9 +1,9 @@
 import type { Logger } from "../../diagnostics/logger.ts";
 import type { Route } from "../../http/route-runner.ts";
-import { decodeConversionReview } from "../../review/wire/decode-review.ts";
 import type { Metrics } from "../telemetry/server-metrics.ts";
 import type { ConversionRequest } from "./conversion-review.ts";
 import { type Converter, createConversionMetrics, createConverter } from "./converter.ts";
+import { decodeConversionReview } from "./decode-conversion-review.ts";
 import type { Conversion } from "./define-conversion.ts";
 import { toConversionEndpoint } from "./endpoint.ts";
 

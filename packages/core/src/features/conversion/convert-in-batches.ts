@@ -2,8 +2,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { RouteRequest } from "../../http/route-runner.ts";
 import { restoreDigits } from "../../json/exact-integers.ts";
 import type { KubernetesObject } from "../../k8s/object.ts";
-import type { DecodedConversionReview } from "../../review/wire/decode-review.ts";
 import { convertOwnObject } from "./convert-object.ts";
+import type { DecodedConversionReview } from "./decode-conversion-review.ts";
 import type { Conversion } from "./define-conversion.ts";
 import type { BatchRunner } from "./watch-conversion.ts";
 

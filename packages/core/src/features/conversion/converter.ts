@@ -1,10 +1,10 @@
 import { Counter } from "@prometheus-io/client";
 import { formatCause } from "../../diagnostics/format-cause.ts";
 import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.ts";
-import type { DecodedConversionReview } from "../../review/wire/decode-review.ts";
 import { createDurationHistogram, type Metrics } from "../telemetry/server-metrics.ts";
 import type { ConversionResponse } from "./conversion-review.ts";
 import { type ConversionLimits, convertInBatches } from "./convert-in-batches.ts";
+import type { DecodedConversionReview } from "./decode-conversion-review.ts";
 import type { Conversion } from "./define-conversion.ts";
 import { toConversionEndpoint } from "./endpoint.ts";
 import { createBatchRunner } from "./watch-conversion.ts";

@@ -2,7 +2,7 @@
 import { BadRequestError } from "../../diagnostics/errors.ts";
 import { type JsonMeasurements, measureJson } from "../../json/measure.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
-import { countValues, type ValueCounts } from "./count-values.ts";
+import type { ValueCounts } from "./count-values.ts";
 
 /** The measurements of a whole request body. */
 export interface Complexity {
@@ -48,11 +48,8 @@ const HUGE_BODY_VALUES = 2 * MAX_NON_GROWING_UPDATE_VALUES;
  * Maximum length of one string, because code that splits or spreads it needs memory for each character. An object of
  * 1.5 MiB has at most 2 MiB, as base64. Don't limit the sum: a CRD's defaults can make a stored object any size.
  */
-const MAX_STRING_LENGTH = 3 * 2 ** 20;
-const STRING_LIMIT = `${MAX_STRING_LENGTH} characters in one string`;
-
-/** Maximum number of JSON values in each converted object. If a stored object had more, it would break every list. */
-const MAX_CONVERTED_VALUES = 1.5 * 2 ** 20;
+export const MAX_STRING_LENGTH = 3 * 2 ** 20;
+export const STRING_LIMIT = `${MAX_STRING_LENGTH} characters in one string`;
 
 /** Maximum number of integers in a body whose exact digits are kept. */
 export const MAX_LARGE_INTEGERS = 2 ** 18;
@@ -105,26 +102,6 @@ function getMaxValues({ operation }: AdmissionRequest, values: ValueCounts): num
   return values.object > values.oldObject ? MAX_UPDATE_VALUES : MAX_NON_GROWING_UPDATE_VALUES;
 }
 
-/** @throws BadRequestError with status 413 if a ConversionReview has too many large integers to restore their digits */
-export function assertSafeToConvert({ parsed, writtenIntegers }: Complexity): void {
-  // Every notation counts, because the response spells out `1e20` too.
-  if (Math.max(parsed.largeIntegers, writtenIntegers) > MAX_LARGE_INTEGERS) {
-    throw new BadRequestError(413, `the body has more than ${MAX_LARGE_INTEGERS} large integers`);
-  }
-}
-
-/** Returns the limit that one object of a ConversionReview exceeds, given the complexity of the whole body. */
-export function findExceededConversionLimit(object: object, { parsed, values }: Complexity): string | undefined {
-  // Measuring an object is slow, so only do it for a limit that the whole body exceeds.
-  if (parsed.levels > MAX_LEVELS && isTooDeep(object)) return `${MAX_LEVELS} levels`;
-  if (parsed.longestString > MAX_STRING_LENGTH && measureJson(object).longestString > MAX_STRING_LENGTH) {
-    return STRING_LIMIT;
-  }
-  if (values === undefined || values.total <= MAX_CONVERTED_VALUES) return undefined;
-  const { total } = countValues(Buffer.from(JSON.stringify(object)));
-  return total > MAX_CONVERTED_VALUES ? `${MAX_CONVERTED_VALUES} values` : undefined;
-}
-
-function isTooDeep(json: object): boolean {
+export function isTooDeep(json: object): boolean {
   return measureJson(json).levels > MAX_LEVELS;
 }

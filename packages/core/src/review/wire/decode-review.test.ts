@@ -3,9 +3,8 @@ import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { createReview, podRequest } from "../../../test/reviews.ts";
 import { BadRequestError } from "../../diagnostics/errors.ts";
-import type { KubernetesObject } from "../../k8s/object.ts";
 import { MAX_LEVELS, MAX_VALUES } from "./complexity.ts";
-import { decodeConversionReview, decodeReview } from "./decode-review.ts";
+import { decodeReview } from "./decode-review.ts";
 
 const decode = (text: string) => decodeReview([Buffer.from(text)]);
 
@@ -340,42 +339,6 @@ describe("decodeReview(body) of a complex object", () => {
     expect(decode(withValues(maxSentValues)).tooComplex).not.to.equal(undefined);
     expect(() => decode(withValues(maxSentValues + 1)))
       .to.throw(BadRequestError)
-      .with.property("status", 413);
-  });
-});
-
-describe("decodeConversionReview(body)", () => {
-  /** Decodes a review with one Widget for each of these JSON texts. */
-  function decodeWidgets(...specs: string[]) {
-    const objects = specs.map((spec) => `{"apiVersion":"example.com/v1","kind":"Widget","spec":${spec}}`);
-    const request = `{"uid":"u","desiredAPIVersion":"example.com/v2","objects":[${objects.join(",")}]}`;
-    const review = `{"apiVersion":"apiextensions.k8s.io/v1","kind":"ConversionReview","request":${request}}`;
-    return decodeConversionReview([Buffer.from(review)]);
-  }
-
-  for (const [limit, spec] of [
-    ["1000 levels", `${"[".repeat(MAX_LEVELS)}${"]".repeat(MAX_LEVELS)}`],
-    ["1572864 values", listOf("0", 1.5 * 2 ** 20)],
-  ] as const) {
-    it(`accepts a small object beside one with more than ${limit}`, () => {
-      const { request, findExceededLimit } = decodeWidgets(spec, "{}");
-      expect(findExceededLimit(request.objects[1] as KubernetesObject)).to.equal(undefined);
-    });
-  }
-
-  it("accepts an object with exactly the maximum number of values", () => {
-    const overhead = countValues('{"apiVersion":"","kind":"","spec":0}');
-    const { request, findExceededLimit } = decodeWidgets(listOf("0", 1.5 * 2 ** 20 - overhead));
-    expect(findExceededLimit(request.objects[0] as KubernetesObject)).to.equal(undefined);
-  });
-
-  it("also counts large integers that aren't written out", () => {
-    expect(() => decodeWidgets(listOf("1e20", 2 ** 18 + 1))).to.throw(BadRequestError, "large integers");
-  });
-
-  it("rejects a review with too many large integers, instead of rounding them", () => {
-    expect(() => decodeWidgets(tooManyLargeIntegers))
-      .to.throw(BadRequestError, "the body has more than 262144 large integers")
       .with.property("status", 413);
   });
 });

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { podRequest } from "../../../test/reviews.ts";
 import { BadRequestError } from "../../diagnostics/errors.ts";
-import { validateAdmissionReview, validateConversionReview } from "./envelope.ts";
+import { validateAdmissionReview } from "./envelope.ts";
 
 const LONGEST_NAME = "a".repeat(4_096);
 const TOO_LONG = "must NOT have more than 4096 characters";
@@ -101,40 +101,4 @@ describe("validateAdmissionReview(body)", () => {
     const request = Object.assign(Object.create({ subResource: {} }) as object, podRequest());
     expect(() => validateAdmissionReview(review({}, { request }))).not.to.throw();
   });
-});
-
-describe("validateConversionReview(body)", () => {
-  const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "a" } };
-  const review = (fields: object, envelope: object = {}) => ({
-    apiVersion: "apiextensions.k8s.io/v1",
-    kind: "ConversionReview",
-    request: { uid: "a", desiredAPIVersion: "example.com/v2", objects: [widget], ...fields },
-    ...envelope,
-  });
-
-  it("accepts v1beta1, unknown fields, an empty list and objects without metadata", () => {
-    for (const body of [
-      review({ future: 1 }, { apiVersion: "apiextensions.k8s.io/v1beta1", response: {} }),
-      review({ objects: [] }),
-      review({ objects: [undefined, null].map((metadata) => ({ ...widget, metadata })) }),
-    ]) {
-      expect(getRejection(validateConversionReview, body)).to.equal(undefined);
-    }
-  });
-
-  const rejected: Record<string, unknown> = {
-    "kind must be ConversionReview": review({}, { kind: "AdmissionReview" }),
-    "apiVersion must be apiextensions.k8s.io/v1 or apiextensions.k8s.io/v1beta1": review({}, { apiVersion: "v1" }),
-    "request.desiredAPIVersion is required": review({ desiredAPIVersion: undefined }),
-    "request.objects must be array": review({ objects: {} }),
-    "request.objects[1].kind is required": review({ objects: [widget, { apiVersion: "v1" }, {}] }),
-    "request.objects[0].metadata must be object": review({ objects: [{ ...widget, metadata: "a" }] }),
-    [`request.uid ${TOO_LONG}`]: review({ uid: `${LONGEST_NAME}a` }),
-    [`request.desiredAPIVersion ${TOO_LONG}`]: review({ desiredAPIVersion: `${LONGEST_NAME}a` }),
-  };
-  for (const [message, body] of Object.entries(rejected)) {
-    it(`reports that ${message}`, () => {
-      expect(getRejection(validateConversionReview, body)).to.equal(`invalid ConversionReview: ${message}`);
-    });
-  }
 });

@@ -1,26 +1,24 @@
 /**
- * Validates the envelopes of AdmissionReview and ConversionReview, but hardly the objects inside. Unknown fields
- * pass, because newer API servers can add some.
+ * Validates the envelope of a review, but hardly the objects inside. Unknown fields pass, because newer API servers can
+ * add some.
  *
- * Source: `k8s.io/api/admission/v1/types.go` and `apiextensions-apiserver/pkg/apis/apiextensions/v1/types.go`.
- * `v1beta1` has the same fields.
+ * Source: `k8s.io/api/admission/v1/types.go`. `v1beta1` has the same fields.
  */
 import { Ajv, type ErrorObject } from "ajv";
 import { BadRequestError } from "../../diagnostics/errors.ts";
-import type { ConversionRequest, ConversionReview } from "../../features/conversion/conversion-review.ts";
 import type { AdmissionRequest, AdmissionReviewVersion } from "../../k8s/admission-review.ts";
 
 /** Maximum length of a uid, a namespace or a username, because the server and its plugins keep them after a review. */
 const MAX_NAME_LENGTH = 4_096;
 
-const text = { type: "string" };
+export const text = { type: "string" };
 const nonEmptyText = { type: "string", minLength: 1 };
-const name = { type: "string", maxLength: MAX_NAME_LENGTH };
-const anyObject = { type: "object" };
+export const name = { type: "string", maxLength: MAX_NAME_LENGTH };
+export const anyObject = { type: "object" };
 
-const orNull = (schema: object) => ({ ...schema, nullable: true });
+export const orNull = (schema: object) => ({ ...schema, nullable: true });
 
-function objectWith(required: Record<string, object>, optional: Record<string, object> = {}): object {
+export function objectWith(required: Record<string, object>, optional: Record<string, object> = {}): object {
   return { type: "object", required: Object.keys(required), properties: { ...required, ...optional } };
 }
 
@@ -57,12 +55,6 @@ const admissionRequest = objectWith(
   },
 );
 
-const conversionRequest = objectWith({
-  uid: name,
-  desiredAPIVersion: name,
-  objects: { type: "array", items: objectWith({ apiVersion: text, kind: text }, { metadata: orNull(anyObject) }) },
-});
-
 const ajv = new Ajv({
   // Stop at the first error, because a forged body can have a million.
   allErrors: false,
@@ -74,7 +66,12 @@ const ajv = new Ajv({
   code: { optimize: false },
 });
 
-function createEnvelopeValidator<Envelope>(kind: string, group: string, request: object): (body: unknown) => Envelope {
+/** Creates the validator for a kind of review, in `v1` and `v1beta1` of its API group. */
+export function createEnvelopeValidator<Envelope>(
+  kind: string,
+  group: string,
+  request: object,
+): (body: unknown) => Envelope {
   const validate = ajv.compile<Envelope>(
     objectWith({ kind: { enum: [kind] }, apiVersion: { enum: [`${group}/v1`, `${group}/v1beta1`] }, request }),
   );
@@ -103,9 +100,3 @@ export const validateAdmissionReview = createEnvelopeValidator<{
   apiVersion: AdmissionReviewVersion;
   request: AdmissionRequest;
 }>("AdmissionReview", "admission.k8s.io", admissionRequest);
-
-/** @throws BadRequestError with status 400, for the first invalid field */
-export const validateConversionReview = createEnvelopeValidator<{
-  apiVersion: ConversionReview["apiVersion"];
-  request: ConversionRequest;
-}>("ConversionReview", "apiextensions.k8s.io", conversionRequest);
