@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { sendLoad } from "./load.ts";
+import { createClients } from "./load.ts";
 import { formatTable } from "./markdown.ts";
 import { type OtherCheckout, REPOSITORY } from "./other-checkout.ts";
 import { MUTATE_PATH, reviewSizes } from "./reviews.ts";
@@ -39,8 +39,8 @@ export async function benchExampleServer(
       const server = await startProgram(name, [process.execPath, ...args], PORT, "Press Ctrl-C to stop.", options);
       try {
         afterStartup.push(server.peakMegabytes());
-        const url = `https://127.0.0.1:${PORT}${MUTATE_PATH}`;
-        for (const { body } of reviewSizes) await sendLoad({ url, body, reviews: REVIEWS });
+        using clients = createClients(`https://127.0.0.1:${PORT}${MUTATE_PATH}`);
+        for (const { body } of reviewSizes) await clients.send(body, { reviews: REVIEWS });
         afterLoad.push(server.peakMegabytes());
       } finally {
         await server.stop();

@@ -1,49 +1,104 @@
-import { execFile } from "node:child_process";
-import { createRequire } from "node:module";
-import { promisify } from "node:util";
-import { pinToCore } from "./server-process.ts";
-
-/** The number of rounds, and the seconds of load in each round. */
-export interface Schedule {
-  rounds: number;
-  seconds: number;
-}
+/**
+ * A load generator for short turns. autocannon opens new connections for every load, and abandons the reviews in flight
+ * at its end. Both it and undici also need nearly as much CPU time as the fastest server.
+ */
+import { connect, type TLSSocket } from "node:tls";
 
 /** The duration of a load, or its number of reviews. */
 export type LoadLimit = { seconds: number } | { reviews: number };
 
-export type Load = { url: string; body: string; connections?: number } & LoadLimit;
+export interface Clients extends Disposable {
+  /**
+   * Sends reviews until the limit is reached, and then waits for those in flight. Each client sends one at a time.
+   * Returns the number of responses.
+   *
+   * @throws Error if a status is not 200, or if a connection fails
+   */
+  send(body: string, limit: LoadLimit): Promise<number>;
+}
 
-const run = promisify(execFile);
-
-/**
- * Sends load to one server from another core, over keep-alive connections (16 by default). Returns the number of
- * responses.
- *
- * @throws Error if a response is not 2xx
- */
-export async function sendLoad({ url, body, connections = 16, ...limit }: Load): Promise<number> {
-  const cli = createRequire(import.meta.url).resolve("autocannon/autocannon.js");
-  // `-n` hides the progress bar.
-  const args = [cli, "--json", "-n", "--connections", String(connections), "--method", "POST"];
-  args.push(...("seconds" in limit ? ["--duration", String(limit.seconds)] : ["--amount", String(limit.reviews)]));
-  // autocannon only exits when it takes a sample, which is once per second by default.
-  args.push("--sampleInt", "100");
-  // A slow server that shares its core can exceed the default timeout of 10 s.
-  args.push("--timeout", "60");
-  args.push("--headers", "content-type=application/json", "--body", body);
-  const command = pinToCore("load", process.execPath, [...args, url]);
-  // Skip verification, because the benchmark's certificate is self-signed.
-  const env = { ...process.env, NODE_TLS_REJECT_UNAUTHORIZED: "0", NODE_NO_WARNINGS: "1" };
-  const { stdout } = await run(...command, { env, maxBuffer: 64 * 1024 * 1024 });
-  const result = JSON.parse(stdout) as {
-    requests: { total: number };
-    non2xx: number;
-    errors: number;
+/** Creates clients with one connection each. The connections outlast a load, so that the next one has no handshakes. */
+export function createClients(url: string, count = 16): Clients {
+  const target = new URL(url);
+  const connections = Array.from({ length: count }, () => new Connection(target));
+  return {
+    async send(body, limit) {
+      const head = [
+        `POST ${target.pathname}${target.search} HTTP/1.1`,
+        `Host: ${target.host}`,
+        "Content-Type: application/json",
+        `Content-Length: ${Buffer.byteLength(body)}`,
+      ];
+      const request = Buffer.from(`${head.join("\r\n")}\r\n\r\n${body}`);
+      const startedAt = performance.now();
+      let sent = 0;
+      const isOver = () =>
+        "reviews" in limit ? sent >= limit.reviews : performance.now() - startedAt >= limit.seconds * 1_000;
+      await Promise.all(
+        connections.map(async (connection) => {
+          while (!isOver()) {
+            sent++;
+            await connection.send(request);
+          }
+        }),
+      );
+      return sent;
+    },
+    [Symbol.dispose]() {
+      for (const connection of connections) connection.close();
+    },
   };
-  if (result.requests.total === 0) throw new Error(`${url}: no responses before the load ended. Increase --seconds.`);
-  if (result.non2xx > 0 || result.errors > 0) {
-    throw new Error(`${url}: ${result.non2xx} responses were not 2xx, ${result.errors} calls failed`);
+}
+
+/** A keep-alive connection that reconnects after the server has closed it. */
+class Connection {
+  readonly #url: URL;
+  #socket: TLSSocket | undefined;
+  #pending: PromiseWithResolvers<void> | undefined;
+  #response = "";
+
+  constructor(url: URL) {
+    this.#url = url;
   }
-  return result.requests.total;
+
+  /** Resolves once the whole response has arrived. */
+  send(request: Buffer): Promise<void> {
+    if (!this.#socket?.writable) this.#socket = this.#connect();
+    this.#pending = Promise.withResolvers();
+    this.#response = "";
+    this.#socket.write(request);
+    return this.#pending.promise;
+  }
+
+  close(): void {
+    this.#socket?.destroy();
+  }
+
+  #connect(): TLSSocket {
+    // The benchmark's certificate is self-signed.
+    const socket = connect(Number(this.#url.port), this.#url.hostname, { rejectUnauthorized: false });
+    const fail = (cause: unknown) => {
+      if (socket === this.#socket)
+        this.#pending?.reject(new Error(`${this.#url.host}: the connection failed`, { cause }));
+    };
+    // In Latin-1, the length of a text is its number of bytes.
+    socket.setNoDelay().on("data", (chunk: Buffer) => this.#receive(chunk.toString("latin1")));
+    return socket.on("error", fail).on("close", () => fail("closed by the server"));
+  }
+
+  #receive(text: string): void {
+    this.#response += text;
+    const headLength = this.#response.indexOf("\r\n\r\n");
+    if (headLength === -1) return;
+    const head = this.#response.slice(0, headLength);
+    const bodyLength = /^content-length: (\d+)/im.exec(head)?.[1];
+    if (!head.startsWith("HTTP/1.1 200") || bodyLength === undefined) {
+      this.#pending?.reject(
+        new Error(`${this.#url.host}: expected status 200 and a Content-Length, got ${this.#response}`),
+      );
+    } else if (this.#response.length === headLength + "\r\n\r\n".length + Number(bodyLength)) {
+      if (/^connection: close/im.test(head)) this.close();
+      this.#pending?.resolve();
+    }
+  }
 }

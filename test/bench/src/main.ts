@@ -1,17 +1,19 @@
 /** Runs the benchmarks. `npm run bench -- --help` shows the options. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
 import { dirname, join, parse, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { benchApiServer } from "./api-server.ts";
 import { createCertificate } from "./certificate.ts";
-import { benchEveryday, type EverydayResults } from "./cpu/everyday.ts";
+import { benchEveryday } from "./cpu/everyday.ts";
 import { benchCpu, benchFeatures } from "./cpu/sections.ts";
 import { benchExampleServer } from "./example-server.ts";
 import { buildCommit, REPOSITORY } from "./other-checkout.ts";
+import { drawComparison } from "./peers/comparison-chart.ts";
 import { installPeers, installToolPeers } from "./peers/install.ts";
-import { benchPeers, createControllerRuntimeVariant, drawComparison, type PeerResults } from "./peers/peers.ts";
+import { benchPeers, createControllerRuntimeVariant } from "./peers/peers.ts";
 import { benchPromises } from "./promises.ts";
+import { appendToSections, replaceSections } from "./results-file.ts";
 import { benchRollout } from "./rollout.ts";
 import { cores } from "./server-process.ts";
 import { benchStartup } from "./start.ts";
@@ -31,7 +33,7 @@ const SECTIONS = {
   everyday: "CPU time at ten reviews a second, from a cold start; with --peers, also of controller-runtime",
   features: "the cost of the watchdog, idle plugins and the inspector",
   rollout: "CPU time of a write with 200 plugins, while another version's webhooks are registered",
-  waiting: "throughput of a plugin that awaits 20 ms",
+  waiting: "throughput of a plugin that awaits 20 ms, with 100 and 300 clients",
   recovery: "throughput before and after one slow review",
   promises: "promises per review",
   example: "peak memory of the example server",
@@ -42,27 +44,23 @@ const SECTIONS = {
 
 type Section = keyof typeof SECTIONS;
 
-/** The results of the two sections that the chart shows. */
-interface ChartResults {
-  peers?: PeerResults;
-  everyday?: EverydayResults;
-}
-
 const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${name.padEnd(18)}${description}`);
 
 const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--job REGEXP] [--rounds N] [--seconds N] [--out FILE]
 
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
   --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, rollout, recovery, example and tools
-  --peers           adds the peers section, which requires Go. Together with the everyday section, it draws
-                    test/bench/benchmark.svg (or an SVG next to --out). Adds conftest and json-schema-to-typescript to the
-                    tools section, which requires micromamba. With --only tools, it does nothing else
+  --peers           adds the peers section, which requires Go. Adds conftest and json-schema-to-typescript to the tools
+                    section, which requires micromamba. With --only tools, it does nothing else
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
-  --job REGEXP      runs only these jobs of the tools section, such as review-1000 or "help|types.*"
-  --rounds N        measured rounds; new processes are warmed up after every three (default 6)
-  --seconds N       approximate seconds of load in each round (default 4)
+  --job REGEXP      runs only these jobs of the tools section, such as review-1000 or "help|types.*", or of the cpu
+                    section: validate, mutate or five-mutators
+  --rounds N        measured rounds; with fewer than 5, an interval has less than 90 % confidence (default 6)
+  --seconds N       approximate seconds of load for each server in each round (default 4)
   --no-warm-up      skips the warm-up before measuring CPU time; only useful for testing the benchmark itself
-  --out FILE        where to write (default test/bench/RESULTS.md, or .cache/benchmark.md with --only or --no-warm-up)
+  --out FILE        the file whose tables are replaced (default test/bench/RESULTS.md, or .cache/benchmark.md with --only,
+                    --job or --no-warm-up). Other tables are kept. If it has those of peers and everyday, the chart is
+                    redrawn: test/bench/benchmark.svg, or an SVG next to FILE
 
 Sections:
 ${sectionHelp.join("\n")}
@@ -121,55 +119,44 @@ async function bench(rounds: number, seconds: number): Promise<void> {
   if (selected.includes("peers")) installPeers(log);
   if (selected.includes("tools") && values.peers) installToolPeers(log);
   const outputFile = getOutputFile();
-  // Only --soak measures this table, so keep the published one.
-  const soakTable = outputFile === RESULTS_FILE ? /\n### Soak.*/s.exec(readFileSync(outputFile, "utf8"))?.[0] : "";
   const folder = mkdtempSync(join(tmpdir(), "gatewright-bench-"));
   try {
-    const charted: ChartResults = {};
-    const runners = createRunners(folder, rounds, seconds, charted);
-    mkdirSync(dirname(outputFile), { recursive: true });
-    let markdown = formatHeading(rounds);
+    const runners = createRunners(folder, rounds, seconds);
     for (const section of selected) {
-      markdown += `\n${await runners[section]()}`;
+      const markdown = appendToSections(await runners[section](), describeRun(section));
+      console.log(markdown);
       // Write each section right away, so that a later failure doesn't lose it.
-      writeFileSync(outputFile, markdown + (soakTable ?? ""));
+      writeResults(outputFile, markdown);
     }
     log(`written to ${outputFile}`);
-    if (values.peers && charted.peers && charted.everyday) {
-      writeFileSync(getChartFile(), drawComparison(charted.peers, charted.everyday));
-      log(`chart written to ${getChartFile()}`);
-    }
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function createRunners(
-  folder: string,
-  rounds: number,
-  seconds: number,
-  charted: ChartResults,
-): Record<Section, () => Promise<string>> {
+function writeResults(file: string, markdown: string): void {
+  const document = replaceSections(existsSync(file) ? readFileSync(file, "utf8") : "# Benchmarks\n", markdown);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, document);
+  const chart = drawComparison(document);
+  if (chart !== undefined) writeFileSync(getChartFile(file), chart);
+}
+
+function createRunners(folder: string, rounds: number, seconds: number): Record<Section, () => Promise<string>> {
   const certificate = createCertificate(folder);
   const other = values.against === undefined ? undefined : buildCommit(values.against);
   const options = { certificate, rounds, seconds, warmUp: values["warm-up"], log };
   return {
     startup: () => benchStartup(other, certificate, rounds * 2, log),
-    cpu: () => benchCpu(other, options),
-    async peers() {
-      charted.peers = await benchPeers(folder, options);
-      return charted.peers.markdown;
-    },
-    async everyday() {
-      charted.everyday = await benchEveryday(other, values.peers ? [createControllerRuntimeVariant()] : [], options);
-      return charted.everyday.markdown;
-    },
+    cpu: () => benchCpu(other, values.job, options),
+    peers: () => benchPeers(folder, options),
+    everyday: () => benchEveryday(other, values.peers ? [createControllerRuntimeVariant()] : [], options),
     features: () => benchFeatures(options),
     rollout: () => benchRollout(other, certificate, rounds, log),
-    waiting: () => benchWaitingPlugin(certificate, { rounds, seconds }, log),
+    waiting: () => benchWaitingPlugin(options),
     recovery: () => benchRecovery(other, certificate, log),
     promises: () => benchPromises(certificate),
-    // As in `cpu`, take one sample of peak memory for every three rounds.
+    // Peak memory varies less than CPU time, so fewer rounds are enough.
     example: () => benchExampleServer(other, folder, Math.ceil(rounds / 3), log),
     overload: () => benchOverload(certificate, log),
     "api-server": () => benchApiServer(certificate, rounds, log),
@@ -188,13 +175,12 @@ function selectSections(): Section[] {
 
 function getOutputFile(): string {
   if (values.out !== undefined) return resolve(values.out);
-  // A partial run must not replace the published results.
+  // A partial run is usually an experiment, so it only replaces published results on request.
   const isComplete = values.only === undefined && values.job === undefined && values["warm-up"];
   return isComplete ? RESULTS_FILE : join(REPOSITORY, ".cache/benchmark.md");
 }
 
-function getChartFile(): string {
-  const outputFile = getOutputFile();
+function getChartFile(outputFile: string): string {
   const { dir, name } = parse(outputFile);
   return outputFile === RESULTS_FILE ? join(REPOSITORY, "test/bench/benchmark.svg") : join(dir, `${name}.svg`);
 }
@@ -203,19 +189,14 @@ function log(line: string): void {
   console.error(line);
 }
 
-function formatHeading(rounds: number): string {
+/** Returns a sentence with the command that repeats a section, the date and the machine. */
+function describeRun(section: Section): string {
   const pinning = cores === undefined ? "not pinned" : "server on core 0, load on core 1";
-  const flags = [`--rounds ${rounds}`, `--seconds ${values.seconds}`];
+  const flags = [`--only ${section}`, `--rounds ${values.rounds}`, `--seconds ${values.seconds}`];
   if (values.against !== undefined) flags.push(`--against ${values.against}`);
-  if (values.peers) flags.push("--peers");
-  if (values.only !== undefined) flags.push(`--only ${values.only}`);
-  if (values.job !== undefined) flags.push(`--job "${values.job}"`);
+  if (values.peers && (section === "everyday" || section === "tools")) flags.push("--peers");
+  if (values.job !== undefined && (section === "cpu" || section === "tools")) flags.push(`--job "${values.job}"`);
   if (!values["warm-up"]) flags.push("--no-warm-up");
-  return `# Benchmarks
-
-Generated by \`npm run bench -- ${flags.join(" ")}\` on ${new Date().toISOString().slice(0, 10)}: Node ${process.versions.node},
-${cpus().length} cores (${pinning}), load by autocannon. All values are medians of ${rounds} rounds, with the range in
-parentheses. A ratio compares two servers in the same round. Next to CPU times, peak memory is the peak RSS of the same
-processes, with one sample for every three rounds.
-`;
+  return `Measured on ${new Date().toISOString().slice(0, 10)} with \`npm run bench -- ${flags.join(" ")}\`:
+Node ${process.versions.node}, ${cpus().length} cores (${pinning}).`;
 }

@@ -1,11 +1,10 @@
 import { type ChildProcess, execFileSync, type SpawnOptions, spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 
 const STARTUP_TIMEOUT_MS = 120_000;
-const CLOCK_TICKS_PER_SECOND = 100;
 
 /** A server under test, in its own process and on its own core. */
 export interface ServerProcess {
@@ -35,6 +34,15 @@ function canPinToCores(): boolean {
 /** Wraps a command so that it runs only on one CPU core. Returns it unchanged if processes cannot be pinned. */
 export function pinToCore(core: "server" | "load", command: string, args: string[]): [command: string, args: string[]] {
   return cores === undefined ? [command, args] : ["taskset", ["-c", cores[core], command, ...args]];
+}
+
+/** Keeps this process on the load's core until the result is disposed of. */
+export function moveToLoadCore(): Disposable | undefined {
+  if (cores === undefined) return undefined;
+  const original = /^Cpus_allowed_list:\s+(\S+)/m.exec(readFileSync("/proc/self/status", "utf8"))?.[1] as string;
+  const moveTo = (list: string) => execFileSync("taskset", ["--all-tasks", "-pc", list, String(process.pid)]);
+  moveTo(cores.load);
+  return { [Symbol.dispose]: () => void moveTo(original) };
 }
 
 /**
@@ -73,11 +81,9 @@ export async function startProgram(
     name,
     port,
     cpuSeconds() {
-      // proc(5): utime and stime are fields 14 and 15. Start at field 3, because field 2 may contain spaces.
-      const fields = readProcFile("stat").split(") ")[1]?.split(" ") ?? [];
-      const userTicks = Number(fields[11]);
-      const systemTicks = Number(fields[12]);
-      return (userTicks + systemTicks) / CLOCK_TICKS_PER_SECOND;
+      // Each thread's schedstat starts with its CPU time in nanoseconds. The process's stat only counts ticks of 10 ms.
+      const threads = readdirSync(`/proc/${child.pid}/task`);
+      return threads.reduce((sum, id) => sum + Number.parseInt(readProcFile(`task/${id}/schedstat`), 10), 0) / 1e9;
     },
     // VmHWM is the peak resident set size.
     peakMegabytes: () => Number(/VmHWM:\s+(\d+) kB/.exec(readProcFile("status"))?.[1]) / 1024,
@@ -90,9 +96,14 @@ export async function startProgram(
 
 function waitForReadyLine(child: ChildProcess, name: string, readyLine: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    // Skip any log lines that the server prints first.
-    createInterface({ input: child.stdout as Readable }).on("line", (line) => {
-      if (line === readyLine) resolve();
+    const stdout = child.stdout as Readable;
+    const lines = createInterface({ input: stdout }).on("line", (line) => {
+      // Skip any log lines that the server prints first.
+      if (line !== readyLine) return;
+      // Keep draining the log, as a container runtime does, but without the cost of splitting it into lines.
+      lines.close();
+      stdout.resume();
+      resolve();
     });
     child.once("error", reject);
     child.once("exit", (code, signal) =>

@@ -14,6 +14,8 @@ import { FIRST_PORT, type MeasureOptions } from "./measure.ts";
 import { oneMutator, oneValidator, type Scenario } from "./scenarios.ts";
 import { createBareVariant, createGatewrightVariant, type Variant } from "./variants.ts";
 
+export const EVERYDAY_TITLE = "Ten reviews a second, from a cold start";
+
 const REVIEWS_PER_SECOND = 10;
 
 /** A round takes this many times `--seconds`, which is one minute by default. */
@@ -33,12 +35,6 @@ interface Target {
   readonly milliseconds: number[];
 }
 
-export interface EverydayResults {
-  readonly markdown: string;
-  /** Returns the CPU time per review in each round, in milliseconds. Empty for a server that wasn't measured. */
-  getMilliseconds(caseTitle: string, serverName: string): readonly number[];
-}
-
 const CASES: readonly Case[] = [
   { title: "Mutate", scenario: oneMutator, body: SMALL_REVIEW },
   { title: "Validate", scenario: oneValidator, body: SMALL_REVIEW },
@@ -51,12 +47,12 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** Compares Gatewright with another commit, the peers and a bare server. */
+/** Compares Gatewright with another commit, the peers and a bare server. Returns a Markdown table. */
 export async function benchEveryday(
   other: OtherCheckout | undefined,
   peers: readonly Variant[],
   options: MeasureOptions,
-): Promise<EverydayResults> {
+): Promise<string> {
   const gatewright = createGatewrightVariant();
   const older = other && createGatewrightVariant(`Gatewright at ${other.name}`, { checkout: other.folder });
   const variants = [gatewright, ...(older ? [older] : []), ...peers, createBareVariant()];
@@ -68,9 +64,8 @@ export async function benchEveryday(
     // Alternate the order, so that no server always follows the same one.
     await measureRound(round % 2 === 0 ? targets.toReversed() : targets, round, options);
   }
-  const getMilliseconds = (title: string, name: string) =>
-    targets.find(({ testCase, variant }) => testCase.title === title && variant.name === name)?.milliseconds ?? [];
-  const getSamples = ({ title }: Case, { name }: Variant) => getMilliseconds(title, name);
+  const getSamples = (testCase: Case, variant: Variant) =>
+    targets.find((target) => target.testCase === testCase && target.variant === variant)?.milliseconds ?? [];
   const getRatios = (testCase: Case, variant: Variant) =>
     getSamples(testCase, gatewright).map((sample, round) => sample / (getSamples(testCase, variant)[round] as number));
   const rows = [
@@ -88,8 +83,7 @@ export async function benchEveryday(
   const header = ["Server", ...CASES.map(({ title }) => `${title}: CPU time per review (ms)`)];
   const note = `Each round starts new processes, and sends each ${options.seconds * DURATION_FACTOR} s of 4 KB reviews. The CPU time includes that between
 reviews. Only Gatewright logs denials and mutations, and the bare server allows everything.\n`;
-  const markdown = `${formatTable("Ten reviews a second, from a cold start", header, rows)}\n${note}`;
-  return { markdown, getMilliseconds };
+  return `${formatTable(EVERYDAY_TITLE, header, rows)}\n${note}`;
 }
 
 /** Starts all servers, which then take turns. Adds a sample to each target. */

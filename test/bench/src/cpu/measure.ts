@@ -1,22 +1,40 @@
 import type { Certificate } from "../certificate.ts";
-import { type Schedule, sendLoad } from "../load.ts";
-import { reviewSizes, SMALL_REVIEW } from "../reviews.ts";
-import type { ServerProcess } from "../server-process.ts";
+import { type Clients, createClients } from "../load.ts";
+import { moveToLoadCore, type ServerProcess } from "../server-process.ts";
 import { checkServer } from "./check-server.ts";
 import type { Scenario } from "./scenarios.ts";
 import type { Variant } from "./variants.ts";
 
-export interface MeasureOptions extends Schedule {
+export interface MeasureOptions {
   readonly certificate: Certificate;
+  /** How many processes of each server are measured. */
+  readonly rounds: number;
+  /** The seconds of measured load for each process, divided among the loads. */
+  readonly seconds: number;
   readonly warmUp: boolean;
   readonly log: (line: string) => void;
 }
 
+export interface Load {
+  readonly name: string;
+  readonly body: string;
+  readonly clients: number;
+  /** How long one server gets the load before it's the next one's turn. */
+  readonly turnSeconds: number;
+}
+
+export interface Turn {
+  readonly reviews: number;
+  readonly seconds: number;
+  readonly serverCpuSeconds: number;
+  readonly loadCpuSeconds: number;
+}
+
 export interface Result {
   readonly variant: Variant;
-  /** CPU time per review in each round, keyed by the name of the size. */
-  readonly microseconds: Record<string, number[]>;
-  /** Peak RSS of each process. */
+  /** The turns of each round, keyed by the name of the load. */
+  readonly turns: Record<string, Turn[][]>;
+  /** Peak RSS in each round. */
   readonly megabytes: number[];
 }
 
@@ -25,88 +43,87 @@ interface Target {
   readonly server: ServerProcess;
   readonly url: string;
   readonly result: Result;
-  /** CPU time per review under the latest load, which determines the size of the next one. */
-  secondsPerReview: number;
 }
 
 export const FIRST_PORT = 19_443;
 
-/** The number of rounds with the same processes and hash seed. `startServer` explains the seed. */
-const ROUNDS_PER_PROCESS = 3;
+/** The share of additional turns that is discarded, while the heap and the JIT compiler adapt to a new load. */
+const SETTLING_SHARE = 0.25;
 
-/** Enough for a first estimate of a server's speed. */
-const CALIBRATION_REVIEWS = 200;
-
-/** Two reviews for each of `sendLoad`'s 16 connections. */
-const MIN_REVIEWS = 32;
-
-/** Measures CPU time and peak memory. All servers get their load at once, because a machine's speed keeps changing. */
+/**
+ * Measures servers under full load. Each round starts new processes, because two processes of one program differ in
+ * speed. Within a round, the servers take short turns, because a machine's speed keeps changing.
+ */
 export async function measure(
   scenario: Scenario,
   variants: readonly Variant[],
+  loads: readonly Load[],
   options: MeasureOptions,
 ): Promise<Result[]> {
   const { certificate, rounds, log } = options;
-  const results = variants.map((variant): Result => ({ variant, microseconds: {}, megabytes: [] }));
-  for (let roundsDone = 0; roundsDone < rounds; roundsDone += ROUNDS_PER_PROCESS) {
-    log(`${scenario.title}, ${roundsDone} of ${rounds} rounds done: ${variants.map(({ name }) => name).join(", ")}`);
-    const targets: Target[] = [];
+  const results = variants.map((variant): Result => ({ variant, turns: {}, megabytes: [] }));
+  using _core = moveToLoadCore();
+  for (let round = 1; round <= rounds; round++) {
+    const participants = results.filter(({ variant }) => round <= (variant.maxRounds ?? rounds));
+    log(
+      `${scenario.title}, round ${round} of ${rounds}: ${participants.map(({ variant }) => variant.name).join(", ")}`,
+    );
+    // Start them together, because V8 shrinks the heap of a process that waits for the others.
+    const starting = participants.map(({ variant }, index) =>
+      variant.start({ ...certificate, scenario, port: FIRST_PORT + index, hashSeed: round }),
+    );
     try {
-      for (const [index, result] of results.entries()) {
-        const server = await result.variant.start({
-          ...certificate,
-          scenario,
-          port: FIRST_PORT + index,
-          hashSeed: roundsDone + 1,
-        });
-        const url = `https://127.0.0.1:${server.port}/${scenario.phase}/pods.gatewright.dev?timeout=10s`;
-        targets.push({ server, url, result, secondsPerReview: 0 });
-        await checkServer(url, result.variant, scenario);
-      }
-      await runRounds(targets, { ...options, rounds: Math.min(ROUNDS_PER_PROCESS, rounds - roundsDone) });
+      const targets = (await Promise.all(starting)).map((server, index) => ({
+        server,
+        url: `https://127.0.0.1:${server.port}/${scenario.phase}/pods.gatewright.dev?timeout=10s`,
+        result: participants[index] as Result,
+      }));
+      for (const { url, result } of targets) await checkServer(url, result.variant, scenario);
+      if (options.warmUp) await Promise.all(targets.map((target) => warmUp(target, loads[0] as Load)));
+      for (const load of loads) await takeTurns(targets, load, options.seconds / loads.length);
+      for (const { result, server } of targets) result.megabytes.push(server.peakMegabytes());
     } finally {
-      for (const { server } of targets) await server.stop();
+      await Promise.allSettled(starting.map(async (server) => (await server).stop()));
     }
   }
   return results;
 }
 
-async function runRounds(targets: readonly Target[], { rounds, seconds, warmUp, log }: MeasureOptions): Promise<void> {
-  if (warmUp) {
-    log("  warming up");
-    await loadAll(targets, SMALL_REVIEW, ({ result }) => result.variant.warmUpReviews);
-  }
-  // Size each load so that the servers finish together. A load with a time limit would abandon the reviews in flight
-  // but count their CPU time, which penalizes slow servers.
-  const getReviewCount = ({ secondsPerReview }: Target) =>
-    Math.max(MIN_REVIEWS, Math.round(seconds / targets.length / secondsPerReview));
-  for (const { name, body } of reviewSizes) {
-    log(`  measuring ${name}`);
-    await loadAll(targets, body, () => CALIBRATION_REVIEWS);
-    // Discard one round while the heap adapts to the new size.
-    if (warmUp) await loadAll(targets, body, getReviewCount);
-    for (let round = 0; round < rounds; round++) {
-      await loadAll(targets, body, getReviewCount);
-      for (const { result, secondsPerReview } of targets) {
-        (result.microseconds[name] ??= []).push(secondsPerReview * 1e6);
-      }
-    }
-  }
-  for (const { result, server } of targets) result.megabytes.push(server.peakMegabytes());
+async function warmUp({ url, result }: Target, load: Load): Promise<void> {
+  using clients = createClients(url, load.clients);
+  await clients.send(load.body, { reviews: result.variant.warmUpReviews });
 }
 
-/** Sends load to all targets at once, and updates their `secondsPerReview`. */
-async function loadAll(
-  targets: readonly Target[],
-  body: string,
-  getReviewCount: (target: Target) => number,
-): Promise<void> {
-  await Promise.all(
-    targets.map(async (target) => {
-      const cpuSecondsBefore = target.server.cpuSeconds();
-      const reviews = await sendLoad({ url: target.url, body, reviews: getReviewCount(target) });
-      // Linux reports CPU time in ticks of 10 ms, and a result of zero would make the next load endless.
-      target.secondsPerReview = Math.max(0.01, target.server.cpuSeconds() - cpuSecondsBefore) / reviews;
-    }),
-  );
+/** Sends each server the load for this many seconds, and adds a round of turns to its result. */
+async function takeTurns(targets: readonly Target[], load: Load, seconds: number): Promise<void> {
+  using connected = new DisposableStack();
+  const players = targets.map((target) => ({
+    ...target,
+    clients: connected.use(createClients(target.url, load.clients)),
+    turns: [] as Turn[],
+  }));
+  const measuredTurns = Math.ceil(seconds / load.turnSeconds);
+  for (let turn = 0; turn < measuredTurns * (1 + SETTLING_SHARE); turn++) {
+    // Alternate the order, so that no server always follows the same one.
+    for (const { server, clients, turns } of turn % 2 === 0 ? players : players.toReversed()) {
+      turns.push(await measureTurn(server, clients, load));
+    }
+  }
+  for (const { result, turns } of players) (result.turns[load.name] ??= []).push(turns.slice(-measuredTurns));
+}
+
+async function measureTurn(server: ServerProcess, clients: Clients, { body, turnSeconds }: Load): Promise<Turn> {
+  const serverCpuBefore = server.cpuSeconds();
+  const loadCpuBefore = process.cpuUsage();
+  const startedAt = performance.now();
+  const reviews = await clients.send(body, { seconds: turnSeconds });
+  const seconds = (performance.now() - startedAt) / 1_000;
+  const { user, system } = process.cpuUsage(loadCpuBefore);
+  const serverCpuSeconds = server.cpuSeconds() - serverCpuBefore;
+  return { reviews, seconds, serverCpuSeconds, loadCpuSeconds: (user + system) / 1e6 };
+}
+
+/** Returns one value for each turn of each round. */
+export function getSamples({ turns }: Result, load: Load, getValue: (turn: Turn) => number): number[][] {
+  return (turns[load.name] ?? []).map((round) => round.map(getValue));
 }

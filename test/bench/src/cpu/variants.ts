@@ -14,6 +14,8 @@ interface StartOptions extends Certificate {
 export interface Variant {
   readonly name: string;
   readonly warmUpReviews: number;
+  /** Limits the rounds of a server that takes long to measure, and is too far behind for precision to matter. */
+  readonly maxRounds?: number;
   /** Changes that the framework adds to every mutation. */
   readonly extraChanges?: readonly Operation[];
   /** Marks the baseline, whose constant response can't deny a Pod. */
@@ -22,10 +24,10 @@ export interface Variant {
 }
 
 /**
- * V8 optimizes some functions only after tens of thousands of calls, and until then a server needs up to 50 % more CPU
+ * V8 optimizes some functions only after many thousands of calls, and until then a server needs up to 50 % more CPU
  * time. With a fixed duration instead, a slower server would still be compiling.
  */
-const WARM_UP_REVIEWS = 30_000;
+export const WARM_UP_REVIEWS = 20_000;
 
 export function createBareVariant(): Variant {
   return { ...createNodeVariant("bare node:https", compileServer("servers/bare-server.ts")), allowsEverything: true };

@@ -1,56 +1,56 @@
-import type { Certificate } from "../certificate.ts";
-import { checkReview } from "../check-response.ts";
-import { type Schedule, sendLoad } from "../load.ts";
+import { getSamples, type Load, type MeasureOptions, measure, type Result, type Turn } from "../cpu/measure.ts";
+import { oneValidator } from "../cpu/scenarios.ts";
+import { type Variant, WARM_UP_REVIEWS } from "../cpu/variants.ts";
 import { formatTable } from "../markdown.ts";
+import { compileServer } from "../other-checkout.ts";
 import { SMALL_REVIEW } from "../reviews.ts";
-import { type ServerProcess, startServer } from "../server-process.ts";
-import { formatMedianAndRange, median } from "../statistics.ts";
+import { startServer } from "../server-process.ts";
+import { estimateRatio, estimateValue, formatEstimate } from "../statistics.ts";
 
-const CONNECTIONS = 300;
-const FIRST_PORT = 19_460;
+const TITLE = "Throughput of a plugin that awaits 20 ms";
 
-/**
- * Compares the throughput of a plugin that awaits 20 ms with plain Koa, in alternating rounds. Returns a Markdown
- * table.
- */
-export async function benchWaitingPlugin(
-  { certFile, keyFile }: Certificate,
-  { rounds, seconds }: Schedule,
-  log: (line: string) => void,
-): Promise<string> {
-  const servers: ServerProcess[] = [];
-  const measureThroughput = async ({ port }: ServerProcess) => {
-    const url = `https://127.0.0.1:${port}/validate/pods.gatewright.dev?timeout=10s`;
-    await checkReview(url, SMALL_REVIEW, {});
-    return (await sendLoad({ url, body: SMALL_REVIEW, connections: CONNECTIONS, seconds })) / seconds;
+// A turn must be much longer than a review, because the server is partly idle at its start and its end.
+const LOADS: readonly Load[] = [100, 300].map((clients) => ({
+  name: String(clients),
+  body: SMALL_REVIEW,
+  clients,
+  turnSeconds: 1,
+}));
+
+const NOTE = `The wait limits each client to 50 reviews/s. The last columns show the use of one core: close to 100 %, that process
+limits the throughput.
+`;
+
+/** Compares the throughput of a plugin that awaits 20 ms with plain Koa. Returns a Markdown table. */
+export async function benchWaitingPlugin(options: MeasureOptions): Promise<string> {
+  const variants = [createVariant("plain Koa", "koa"), createVariant("Gatewright", "gatewright")];
+  const results = await measure({ ...oneValidator, title: TITLE }, variants, LOADS, options);
+  const rows = LOADS.flatMap((load) => results.map((result) => formatRow(load, result, results[0] as Result)));
+  const header = ["Clients", "Server", "Reviews/s", "Ratio to plain Koa", "Server's CPU", "Load generator's CPU"];
+  return `${formatTable(TITLE, header, rows)}\n${NOTE}`;
+}
+
+function createVariant(name: string, kind: string): Variant {
+  const script = compileServer("stress/waiting-server.ts");
+  return {
+    name,
+    warmUpReviews: WARM_UP_REVIEWS,
+    allowsEverything: true,
+    start: ({ certFile, keyFile, port, hashSeed }) =>
+      startServer(name, script, [certFile, keyFile, String(port), kind], port, hashSeed),
   };
-  try {
-    for (const [index, kind] of ["koa", "gatewright"].entries()) {
-      const port = FIRST_PORT + index;
-      servers.push(await startServer(kind, "stress/waiting-server.ts", [certFile, keyFile, String(port), kind], port));
-    }
-    const [koa, gatewright] = servers as [ServerProcess, ServerProcess];
-    const results: { koa: number; gatewright: number }[] = [];
-    // Round 0 is the warm-up.
-    for (let round = 0; round <= rounds; round++) {
-      log(`waiting plugin: round ${round} of ${rounds}`);
-      const result = { koa: await measureThroughput(koa), gatewright: await measureThroughput(gatewright) };
-      if (round > 0) results.push(result);
-    }
-    const formatMedian = (key: "koa" | "gatewright") => median(results.map((result) => result[key])).toFixed(0);
-    return formatTable(
-      `Throughput of a plugin that awaits 20 ms, with ${CONNECTIONS} clients`,
-      ["Server", "Reviews/s", "Ratio to plain Koa"],
-      [
-        ["plain Koa", formatMedian("koa"), "1"],
-        [
-          "Gatewright",
-          formatMedian("gatewright"),
-          formatMedianAndRange(results.map((result) => result.gatewright / result.koa)),
-        ],
-      ],
-    );
-  } finally {
-    for (const server of servers) await server.stop();
-  }
+}
+
+function formatRow(load: Load, result: Result, koa: Result): string[] {
+  const getThroughput = (server: Result) => getSamples(server, load, ({ reviews, seconds }) => reviews / seconds);
+  const formatCpuUse = (key: keyof Turn) =>
+    `${estimateValue(getSamples(result, load, (turn) => (100 * turn[key]) / turn.seconds)).median.toFixed(0)} %`;
+  return [
+    load.name,
+    result.variant.name,
+    formatEstimate(estimateValue(getThroughput(result)), 0),
+    result === koa ? "1" : formatEstimate(estimateRatio(getThroughput(result), getThroughput(koa))),
+    formatCpuUse("serverCpuSeconds"),
+    formatCpuUse("loadCpuSeconds"),
+  ];
 }

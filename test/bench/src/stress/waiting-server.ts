@@ -28,11 +28,13 @@ if (kind === "koa") {
     await delay(SERVICE_LATENCY_MS);
     ctx.body = { apiVersion, kind: "AdmissionReview", response: { uid: request.uid, allowed: true } };
   });
-  // Don't log the connection resets that the load generator causes at the end of a round.
-  app.silent = true;
   const handle = app.callback();
   const tls = { cert: readFileSync(cert), key: readFileSync(key) };
-  const server = createHttpsServer(tls, (request, response) => void handle(request, response));
+  // Use the same keep-alive timeout as Gatewright, so that no connection closes between two turns.
+  const server = createHttpsServer(
+    { ...tls, keepAliveTimeout: 100_000 },
+    (request, response) => void handle(request, response),
+  );
   server.listen(Number(port), "127.0.0.1", () => console.log("listening"));
 } else {
   const waits = definePlugin({ name: "waits", validate: { on: { "v1/pods": ["CREATE"] }, handle: handleReview } });
