@@ -57,7 +57,11 @@ export async function startReconciler(
   const registry = new Registry();
   const caches = startPluginCaches({ connection, reads, log, clock, registry });
   const backend = { connection, getCaches: caches.forRead, username: async () => "gatewright" };
-  const connectedPlugin = { ...loaded, openCluster: createScopedCluster(loaded.name, loaded.access, backend) };
+  const connectedPlugin = {
+    ...loaded,
+    run: <T>(code: () => T) => code(),
+    openCluster: createScopedCluster(loaded.name, loaded.access, backend),
+  };
   const reconcilers = startControllers([connectedPlugin], backend, { leaderElection: { identity }, registry }, clock);
   const metric = async (name: string) => {
     const snapshot = await registry.getSingleMetric(`gatewright_reconcile_${name}`)?.get();

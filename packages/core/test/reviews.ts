@@ -1,6 +1,7 @@
 // Reviews as kube-apiserver sends them, and plugins for them.
 
 import { type Logger, silentLogger } from "../src/diagnostics/logger.ts";
+import { createScopedCluster } from "../src/features/cluster/scoped-cluster.ts";
 import type { AdmissionRequest, AdmissionReviewVersion } from "../src/k8s/admission-review.ts";
 import { type AnyReads, definePlugin, type Plugin, type ReviewContext } from "../src/plugin/define-plugin.ts";
 import type { Outcome } from "../src/review/outcome.ts";
@@ -9,8 +10,8 @@ import type { ReviewOptions } from "../src/review/reviewer.ts";
 import { createPipeline } from "../src/server/pipeline.ts";
 import type { Phase } from "../src/webhook/endpoint.ts";
 import { loadWebhooks } from "../src/webhook/load-webhooks.ts";
-import type { LoadedPlugin } from "../src/webhook/loaded-plugin.ts";
 import type { PluginEntry, WebhookOptions } from "../src/webhook/options.ts";
+import type { RunningPlugin } from "../src/webhook/running-plugin.ts";
 
 /** Returns an admission request in which the user `alice` creates a pod. `overrides` replaces fields of the request. */
 export function podRequest(overrides: Partial<AdmissionRequest> = {}): AdmissionRequest {
@@ -162,11 +163,17 @@ export function createRecordingObserver(): RecordingObserver {
   return { observer, steps, late };
 }
 
-/** Loads plugins in a test, in the same way as a server does at startup. */
+/** Loads plugins as a server does, and makes them runnable without their `setup`, a cluster or any guards. */
 export async function loadPlugins(
   plugins: readonly (Plugin | PluginEntry)[],
   log: Logger = silentLogger,
-): Promise<readonly LoadedPlugin[]> {
+): Promise<readonly RunningPlugin[]> {
   const [webhook] = await loadWebhooks({ "pods.example.com": { plugins } }, log);
-  return webhook?.plugins ?? [];
+  return (webhook?.plugins ?? []).map((loaded) => ({
+    ...loaded,
+    state: undefined,
+    connect: undefined,
+    run: (code) => code(),
+    openCluster: createScopedCluster(loaded.name, loaded.access, undefined),
+  }));
 }

@@ -5,6 +5,7 @@ import { createCallHandlers } from "../src/features/rollout/review-call.ts";
 import { definePlugin, type Plugin } from "../src/plugin/define-plugin.ts";
 import { ALLOWED } from "../src/review/outcome.ts";
 import type { ReviewHandler } from "../src/review/reviewer.ts";
+import { createReviewers } from "../src/review/reviewer.ts";
 import { createPipeline } from "../src/server/pipeline.ts";
 import type { WebhookEndpoint } from "../src/webhook/endpoint.ts";
 import { podRequest } from "./reviews.ts";
@@ -217,7 +218,7 @@ function createPlugin({ plugin: name, options, versions, isEnforced }: Listing):
   return factories.get(key)?.({ options, isEnforced }) as Plugin;
 }
 
-function start(webhooks: readonly Webhook[]) {
+async function start(webhooks: readonly Webhook[]) {
   const entries = webhooks.map(({ name, selector, listings }) => {
     const plugins = listings.map((listing) => ({
       plugin: createPlugin(listing),
@@ -225,7 +226,8 @@ function start(webhooks: readonly Webhook[]) {
     }));
     return [`${name}.example.com`, { ...SELECTORS[selector][0], plugins }];
   });
-  return createPipeline({ webhooks: Object.fromEntries(entries), failOnVersionMismatch: true });
+  const pipeline = await createPipeline({ webhooks: Object.fromEntries(entries) });
+  return { ...pipeline, reviewers: createReviewers(pipeline.webhooks, {}, /* failOnVersionMismatch */ true) };
 }
 
 /** What happened to a request. If it has failed, nothing is stored. */

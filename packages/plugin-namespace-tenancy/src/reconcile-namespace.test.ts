@@ -1,7 +1,8 @@
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { admit, createPipeline, updates } from "@gatewright/testing";
+import { startPipeline } from "@gatewright/core/review";
+import { admit, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import * as fc from "fast-check";
 import { describe, it } from "mocha";
@@ -47,16 +48,18 @@ async function startReplica(cluster: ClusterConnection) {
     }
   }
   const leadership = Promise.withResolvers<void>();
-  const pipeline = await createPipeline({
-    webhooks: {
-      "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"], administrators: ["root"] })] },
+  const pipeline = await startPipeline(
+    {
+      webhooks: {
+        "tenancy.example.com": { plugins: [namespaceTenancy({ allowedNames: ["*"], administrators: ["root"] })] },
+      },
+      cluster: {
+        ...cluster,
+        watch: async (resource, options) => holdBack(resource, await cluster.watch(resource, options)),
+      },
     },
-    cluster: {
-      ...cluster,
-      watch: async (resource, options) => holdBack(resource, await cluster.watch(resource, options)),
-    },
-    started: leadership.promise,
-  });
+    { started: leadership.promise },
+  );
   await settle();
   const setLagging = (value: boolean) => {
     isLagging = value;

@@ -10,6 +10,7 @@ export { formatDenial } from "../review/handler-context.ts";
 export { ALLOWED } from "../review/outcome.ts";
 export type { AroundHandler, HandlerObserver, HandlerScheduler } from "../review/review-scope.ts";
 export {
+  type AroundReview,
   createReviewers,
   type Reviewer,
   type ReviewHandler,
@@ -17,6 +18,11 @@ export {
 } from "../review/reviewer.ts";
 export { type DecodedReview, decodeReview } from "../review/wire/decode-review.ts";
 export { encodeReview, formatPluginErrors, toAdmissionResponse } from "../review/wire/encode-review.ts";
-export type { AroundReview } from "../server/compose-layers.ts";
 export { createDedicatedWebhooks } from "../server/create-webhooks.ts";
-export { createPipeline, type Pipeline, type PipelineOptions } from "../server/pipeline.ts";
+export {
+  createPipeline,
+  type Pipeline,
+  type PipelineHost,
+  type PipelineOptions,
+  startPipeline,
+} from "../server/pipeline.ts";

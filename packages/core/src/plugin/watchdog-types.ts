@@ -18,7 +18,7 @@ export interface Sender {
  */
 export interface Watchdog {
   /**
-   * Registers a call of the plugin. The watchdog monitors the code that `LoadedPlugin.run` runs with the result.
+   * Registers a call of the plugin. The watchdog monitors the code that `GuardedPlugin.run` runs with the result.
    *
    * @param onTerminated - called instead of any `catch` or `finally`, which terminated code doesn't run
    * @throws GatewrightError `GW_PLUGIN_TIMEOUT` while the circuit breaker is open for this sender
@@ -33,6 +33,12 @@ export interface Watchdog {
   isolate<T>(task: (onTerminated: OnTerminated) => T | PromiseLike<T>): Promise<T>;
   /** Returns whether the plugin's reviews have kept timing out since a termination, as if it had left a lock held. */
   isDeadlocked(): boolean;
+}
+
+/** Calls the API server outside of the plugin's context, so that terminating plugin code can't interrupt the call. */
+export async function detach<T>({ watchdog }: { watchdog?: Watchdog | undefined }, call: () => Promise<T>): Promise<T> {
+  // Awaiting here rejects in the plugin's async context, so a call that it doesn't await counts as its own error.
+  return await (watchdog?.isolate(call) ?? call());
 }
 
 /** Fails the caller of terminated code, which would otherwise wait forever. @internal */

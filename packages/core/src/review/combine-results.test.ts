@@ -2,12 +2,12 @@ import { expect } from "chai";
 import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import type { PatchOperation } from "../json/json-patch.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../webhook/running-plugin.ts";
 import { combineResults } from "./outcome.ts";
 import type { PluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
 
-type Enforcement = LoadedPlugin["enforcement"];
+type Enforcement = RunningPlugin["enforcement"];
 
 const operation: PatchOperation = { op: "add", path: "/spec/x", value: { y: 1 } };
 
@@ -16,7 +16,7 @@ function result(
   parts: Partial<PluginResult> = {},
   { enforcement = "enforce", broken = false }: { enforcement?: Enforcement; broken?: boolean } = {},
 ): PluginResult {
-  const plugin = { name, enforcement } as LoadedPlugin;
+  const plugin = { name, enforcement } as RunningPlugin;
   const error: PluginError = { plugin: name, code: "GW_PLUGIN_ERROR", cause: new Error(name) };
   const none = { denials: [], warnings: [], annotations: new Map(), changes: [] };
   return { ...none, ...parts, plugin, ...(broken && { error }) };

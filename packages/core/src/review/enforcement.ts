@@ -7,13 +7,13 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesAnyRule } from "../k8s/rule.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { MatchedPlugin } from "../webhook/running-plugin.ts";
 
 /**
  * Splits a plugin that is not enforced in two: the hooks with `alwaysApply`, and the others. Returns one plugin if all
  * hooks for the request are of the same kind.
  */
-export function splitByAlwaysApply(plugin: LoadedPlugin, phase: Phase, request: AdmissionRequest): LoadedPlugin[] {
+export function splitByAlwaysApply(plugin: MatchedPlugin, phase: Phase, request: AdmissionRequest): MatchedPlugin[] {
   if (isApplied(plugin, phase) || plugin.exception !== undefined) return [plugin];
   const hooks = listHooks(plugin[phase]).filter(({ rules }) => matchesAnyRule(rules, request));
   if (!hooks.some(({ alwaysApply }) => alwaysApply)) return [plugin];
@@ -22,6 +22,6 @@ export function splitByAlwaysApply(plugin: LoadedPlugin, phase: Phase, request: 
 }
 
 /** Returns whether the changes and the side effects of a plugin's hooks take effect. */
-export function isApplied(plugin: LoadedPlugin, phase: Phase): boolean {
+export function isApplied(plugin: MatchedPlugin, phase: Phase): boolean {
   return plugin.enforcement === "enforce" || (plugin[phase]?.alwaysApply === true && plugin.exception === undefined);
 }

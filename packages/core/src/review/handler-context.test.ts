@@ -3,7 +3,8 @@ import { describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { podRequest } from "../../test/reviews.ts";
 import { GatewrightError } from "../diagnostics/errors.ts";
-import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { LoadedHook } from "../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../webhook/running-plugin.ts";
 import { createContext, formatDenial } from "./handler-context.ts";
 
 const hook = { sideEffects: "None" } as LoadedHook;
@@ -14,7 +15,7 @@ function setUp() {
   const config = Object.freeze({ a: 1 });
   const openCluster = () => ({});
   const fields = { name: "one", config, state: { s: 1 }, log, openCluster };
-  const plugin = fields as unknown as LoadedPlugin;
+  const plugin = fields as unknown as RunningPlugin;
   const timeoutAt = performance.now() + 5_000;
   const created = createContext(plugin, hook, podRequest({ uid: "u1" }), timeoutAt, {
     deadline: timeoutAt,

@@ -1,9 +1,10 @@
 import { GatewrightError } from "../diagnostics/errors.ts";
-import { detach } from "../features/cluster/scoped-cluster.ts";
 import type { AdmissionRequest, UserInfo } from "../k8s/admission-review.ts";
 import { reviewAccess, toAccessReviewSpec } from "../plugin/access-review.ts";
 import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
-import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import { detach } from "../plugin/watchdog-types.ts";
+import type { LoadedHook } from "../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../webhook/running-plugin.ts";
 import { describeRequest, withRequestFields } from "./request-log.ts";
 import type { ReviewScope } from "./review-scope.ts";
 
@@ -53,7 +54,7 @@ export interface HandlerContext {
  * @param timeoutAt - when the handler times out, on the clock of `performance.now()`
  */
 export function createContext(
-  plugin: LoadedPlugin,
+  plugin: RunningPlugin,
   { sideEffects }: LoadedHook,
   request: AdmissionRequest,
   timeoutAt: number,
@@ -97,6 +98,7 @@ export function createContext(
       sideEffects,
       assertActive,
       recordMisuse,
+      watchdog: plugin.watchdog,
       signal: controller.signal,
       readDigits: digits?.size ? new Set([digits]) : undefined,
     }),
@@ -144,7 +146,7 @@ export function createContext(
   };
 }
 
-function createEndedError({ name }: LoadedPlugin, method: string, hasTimedOut: boolean): Error {
+function createEndedError({ name }: RunningPlugin, method: string, hasTimedOut: boolean): Error {
   const advice = hasTimedOut
     ? "after its review had timed out: pass context.signal to slow calls"
     : "after its review had finished: await all promises";
@@ -153,7 +155,7 @@ function createEndedError({ name }: LoadedPlugin, method: string, hasTimedOut: b
 
 /** Implements `can`. Invalid input throws instead of rejecting, so that a missing `await` doesn't hide it. */
 function checkAccess(
-  plugin: LoadedPlugin,
+  plugin: RunningPlugin,
   action: Parameters<ReviewContext["can"]>[0],
   userInfo: UserInfo,
   signal: AbortSignal,

@@ -3,7 +3,7 @@ import { deepFreeze } from "../json/freeze.ts";
 import { freezeMutated } from "../json/freeze-mutated.ts";
 import { createPatch } from "../json/json-patch.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { MatchedPlugin } from "../webhook/running-plugin.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
 import { toPluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
@@ -16,15 +16,15 @@ import { runHandler } from "./run-handler.ts";
  * are dropped. The next hooks still run, because they can deny the request. All other hooks get a dry run.
  */
 export async function mutate(
-  matched: readonly LoadedPlugin[],
+  matched: readonly MatchedPlugin[],
   received: AdmissionRequest,
   scope: ReviewScope,
 ): Promise<readonly PluginResult[]> {
   freezeExceptObject(received);
-  const plugins: LoadedPlugin[] = [];
+  const plugins: MatchedPlugin[] = [];
   for (const plugin of matched) plugins.push(...splitByAlwaysApply(plugin, "mutate", received));
   let request = received;
-  const results = new Map<LoadedPlugin, PluginResult>();
+  const results = new Map<MatchedPlugin, PluginResult>();
   for (const plugin of plugins.filter((candidate) => isApplied(candidate, "mutate"))) {
     const { result, object } = await runMutator(plugin, request, scope);
     results.set(plugin, result);
@@ -45,7 +45,7 @@ export async function mutate(
 
 /** Runs a mutator that isn't applied. Without memory for another copy of the object, it waits for the previous one. */
 export function dryRunMutator(
-  plugin: LoadedPlugin,
+  plugin: MatchedPlugin,
   request: AdmissionRequest,
   scope: ReviewScope,
 ): ReturnType<typeof runMutator> {
@@ -67,7 +67,7 @@ export function freezeExceptObject(request: AdmissionRequest): void {
  * @param request - its other fields must already be frozen
  */
 export async function runMutator(
-  plugin: LoadedPlugin,
+  plugin: MatchedPlugin,
   request: AdmissionRequest,
   scope: ReviewScope,
 ): Promise<{ result: PluginResult; object: AdmissionRequest["object"] }> {
@@ -92,7 +92,7 @@ export async function runMutator(
 const warnedDefinitions = new WeakSet<object>();
 
 /** Warns once per plugin. It isn't an error, because the server can't tell whether the plugin modified the value. */
-function warnOfSharedValue({ definition, log }: LoadedPlugin, path: string): void {
+function warnOfSharedValue({ definition, log }: MatchedPlugin, path: string): void {
   if (warnedDefinitions.has(definition)) return;
   warnedDefinitions.add(definition);
   log.warn(

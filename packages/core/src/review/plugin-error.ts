@@ -2,7 +2,7 @@ import { type ErrorCode, GatewrightError } from "../diagnostics/errors.ts";
 import { withSafeMessage } from "../diagnostics/redact-error.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { Phase } from "../webhook/endpoint.ts";
-import { type LoadedPlugin, toLoggableError } from "../webhook/loaded-plugin.ts";
+import { type PluginIdentity, toLoggableError } from "../webhook/running-plugin.ts";
 
 /**
  * A plugin failure during a review. If no plugin denies the request, the webhook's `failurePolicy` decides whether the
@@ -42,7 +42,7 @@ const PASS_THROUGH_CODES: ReadonlySet<string> = new Set<ErrorCode>([
  * @param call - undefined if the error didn't come from a handler call
  */
 export function toPluginError(
-  plugin: LoadedPlugin,
+  plugin: PluginIdentity,
   cause: unknown,
   fallbackCode: ErrorCode = "GW_PLUGIN_ERROR",
   call?: { phase: Phase; request: AdmissionRequest },

@@ -1,11 +1,11 @@
 import type { PatchOperation } from "../json/json-patch.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { MatchedPlugin } from "../webhook/running-plugin.ts";
 import type { Denial } from "./handler-context.ts";
 import type { PluginError } from "./plugin-error.ts";
 
 /** What one plugin's handler reported, before its enforcement mode is applied. */
 export interface PluginResult {
-  readonly plugin: LoadedPlugin;
+  readonly plugin: MatchedPlugin;
   readonly denials: readonly Denial[];
   readonly warnings: readonly string[];
   readonly annotations: ReadonlyMap<string, string>;

@@ -2,7 +2,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesLabelSelector } from "../k8s/label-selector.ts";
 import { addPodDefaults, findNewPodTemplate } from "../k8s/pod-template.ts";
 import { applyExceptions } from "../webhook/exceptions.ts";
-import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import type { MatchedPlugin, RunningWebhook } from "../webhook/running-plugin.ts";
 import { mutatesNewPods, needsLabels, willReceivePods } from "../webhook/template-mutators.ts";
 import { callMutatingWebhooks } from "./admission-order.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
@@ -23,8 +23,8 @@ export type PodTemplateReviewer = (request: AdmissionRequest, scope: ReviewScope
  * Deployment. Returns undefined if `podTemplates` is `off` for all plugins.
  */
 export function createPodTemplateReviewer(
-  webhook: LoadedWebhook,
-  webhooks: readonly LoadedWebhook[],
+  webhook: RunningWebhook,
+  webhooks: readonly RunningWebhook[],
 ): PodTemplateReviewer | undefined {
   const templatePlugins = webhook.plugins.filter(({ podTemplates }) => podTemplates !== "off");
   if (templatePlugins.length === 0) return undefined;
@@ -38,7 +38,7 @@ export function createPodTemplateReviewer(
     const validators = applyExceptions(templatePlugins, request, Date.now());
     // Any plugin can read the Namespace, because they all share the server's connection.
     const labels = needsNamespaceLabels ? await readNamespaceLabels(templatePlugins[0], namespace) : undefined;
-    const receivesPods = (other: LoadedWebhook) => willReceivePods(other, webhook, namespace, labels);
+    const receivesPods = (other: RunningWebhook) => willReceivePods(other, webhook, namespace, labels);
     const calledWebhooks = mutatingWebhooks.filter((other) => receivesPods(other) !== "no");
     const { results, affectedBy } = await reviewPod(calledWebhooks, validators, request, scope);
     // Only warn if the result depends on a webhook that may not receive the real Pods. Those are reviewed anyway.
@@ -53,20 +53,20 @@ export function createPodTemplateReviewer(
  * @returns the results, and the webhooks that have changed or rejected the Pod
  */
 async function reviewPod(
-  webhooks: readonly LoadedWebhook[],
-  validators: readonly LoadedPlugin[],
+  webhooks: readonly RunningWebhook[],
+  validators: readonly MatchedPlugin[],
   request: AdmissionRequest,
   scope: ReviewScope,
-): Promise<{ results: readonly PluginResult[]; affectedBy: ReadonlySet<LoadedWebhook> }> {
+): Promise<{ results: readonly PluginResult[]; affectedBy: ReadonlySet<RunningWebhook> }> {
   freezeExceptObject(request);
-  const affectedBy = new Set<LoadedWebhook>();
+  const affectedBy = new Set<RunningWebhook>();
   let rejectionResults: PluginResult[] = [];
   const { mutated, isRejected } = await callMutatingWebhooks(
     webhooks.map((webhook) => ({ webhook, reinvocationPolicy: webhook.registration.reinvocationPolicy })),
     request,
     {
       match: ({ webhook }, current) => (matchesObjectSelector(webhook, current) ? webhook : "skipped"),
-      async call(webhook: LoadedWebhook, current) {
+      async call(webhook: RunningWebhook, current) {
         let { object } = current;
         for (const mutator of listAppliedMutators(webhook, request)) {
           const { result, object: changed } = await runMutator(mutator, { ...current, object }, scope);
@@ -94,7 +94,7 @@ async function reviewPod(
 }
 
 /** Returns the plugins of a webhook whose changes would take effect for a new Pod. */
-function listAppliedMutators({ plugins }: LoadedWebhook, request: AdmissionRequest): LoadedPlugin[] {
+function listAppliedMutators({ plugins }: RunningWebhook, request: AdmissionRequest): MatchedPlugin[] {
   return applyExceptions(plugins.filter(mutatesNewPods), request, Date.now())
     .flatMap((plugin) => splitByAlwaysApply(plugin, "mutate", request))
     .filter((plugin) => isApplied(plugin, "mutate"));
@@ -104,7 +104,7 @@ function listAppliedMutators({ plugins }: LoadedWebhook, request: AdmissionReque
  * Reports a mutator's denial or error as a result of the validators, because their settings decide whether the workload
  * is denied. A denial only goes to the same plugin's validator, but an error goes to all of them.
  */
-function attributeToValidators(result: PluginResult, validators: readonly LoadedPlugin[]): PluginResult[] {
+function attributeToValidators(result: PluginResult, validators: readonly MatchedPlugin[]): PluginResult[] {
   const samePluginValidators = validators.filter(({ definition }) => definition === result.plugin.definition);
   const affectedValidators = result.denials.length > 0 ? samePluginValidators : validators;
   return affectedValidators.map((plugin) => ({ ...result, plugin, changes: [], isTemplateUnchecked: true }));
@@ -112,7 +112,7 @@ function attributeToValidators(result: PluginResult, validators: readonly Loaded
 
 /** Reads a Namespace's labels through a plugin's connection. Returns undefined without a cluster, or after an error. */
 async function readNamespaceLabels(
-  plugin: LoadedPlugin | undefined,
+  plugin: MatchedPlugin | undefined,
   namespace: string,
 ): Promise<Readonly<Record<string, string>> | undefined> {
   try {
@@ -134,12 +134,12 @@ function downgradeToWarn(result: PluginResult): PluginResult {
 }
 
 /** Returns whether the `objectSelector` of a webhook matches the labels of a Pod, as opposed to its workload. */
-function matchesObjectSelector({ registration }: LoadedWebhook, { object }: AdmissionRequest): boolean {
+function matchesObjectSelector({ registration }: RunningWebhook, { object }: AdmissionRequest): boolean {
   return matchesLabelSelector(registration.objectSelector ?? {}, object?.metadata?.labels);
 }
 
 /** Returns a plugin with the enforcement that it has for workloads. With `podTemplates: warn`, denials are warnings. */
-export function toTemplatePlugin(plugin: LoadedPlugin): LoadedPlugin {
+export function toTemplatePlugin(plugin: MatchedPlugin): MatchedPlugin {
   const onlyWarns = plugin.podTemplates === "warn" && plugin.enforcement === "enforce";
   return onlyWarns ? { ...plugin, enforcement: "warn", deniesPods: true } : plugin;
 }

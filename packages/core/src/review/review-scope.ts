@@ -3,7 +3,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { ReviewContext } from "../plugin/define-plugin.ts";
 import type { Sender, WatchedCall } from "../plugin/watchdog-types.ts";
 import type { Phase } from "../webhook/endpoint.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { PluginIdentity, RunningPlugin } from "../webhook/running-plugin.ts";
 
 /** What all handlers of one review share. */
 export interface ReviewScope {
@@ -40,13 +40,13 @@ export type AroundHandler = (
 export interface HandlerObserver {
   aroundHandler?: AroundHandler | undefined;
   /** Returns the function that reports a plugin's uncaught errors. `uid` identifies the review that caused one. */
-  createErrorHandler?(plugin: LoadedPlugin): (error: unknown, uid: string | undefined) => void;
+  createErrorHandler?(plugin: PluginIdentity): (error: unknown, uid: string | undefined) => void;
   /** Called when a plugin's handler ends or times out, with its duration. */
-  handlerEnded?(plugin: LoadedPlugin, milliseconds: number, request: AdmissionRequest): void;
+  handlerEnded?(plugin: RunningPlugin, milliseconds: number, request: AdmissionRequest): void;
   /** Called when a mutator adds a value that it has added in another review, too. `path` is a JSON Pointer. */
   sharedValueAdded?(path: string): void;
   /** Called when a plugin calls `deny`, `warn` or another method after the end of its review. */
-  callAfterEnd?(plugin: LoadedPlugin, method: string, request: AdmissionRequest, hasTimedOut: boolean): void;
+  callAfterEnd?(plugin: RunningPlugin, method: string, request: AdmissionRequest, hasTimedOut: boolean): void;
 }
 
 /**
@@ -58,7 +58,7 @@ export interface HandlerScheduler {
   /** Returns a promise if the next handler must not start yet. */
   waitForTurn(): Promise<void> | undefined;
   /** Registers a call of the plugin's handler, as `Watchdog.watch` does. */
-  watch(plugin: LoadedPlugin, sender: Sender): WatchedCall | undefined;
+  watch(plugin: RunningPlugin, sender: Sender): WatchedCall | undefined;
   /** Reports what the handler has returned, or undefined if it has thrown. */
   track(watched: WatchedCall | undefined, returned: unknown): void;
 }

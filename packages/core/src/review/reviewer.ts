@@ -4,10 +4,9 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
 import { getAttributes, matchesAnyRule, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
-import type { ClusterConnection } from "../plugin/connection.ts";
 import { type Phase, toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
-import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import type { MatchedPlugin, RunningWebhook } from "../webhook/running-plugin.ts";
 import { splitPhaseByHooks } from "../webhook/separate-versions.ts";
 import { findVersionMismatches } from "../webhook/version-mismatch.ts";
 import { mutate } from "./mutate.ts";
@@ -56,14 +55,28 @@ export interface ReviewOptions {
 
 /** The plugins that a review can run. @internal */
 export interface PluginSelection {
-  readonly plugins: readonly LoadedPlugin[];
+  readonly plugins: readonly MatchedPlugin[];
   /** Returns the plugins for a request, in their configured order. */
-  match(request: AdmissionRequest): readonly LoadedPlugin[];
+  match(request: AdmissionRequest): readonly MatchedPlugin[];
   readonly reviewTemplate: PodTemplateReviewer | undefined;
 }
 
 /** Reviews a decoded request. @internal */
 export type ReviewHandler = (request: AdmissionRequest, options?: ReviewOptions) => Promise<Outcome>;
+
+/**
+ * Wraps the review of every admission request, for example to trace it. It must call `next` exactly once and return the
+ * result.
+ */
+export type AroundReview = (
+  review: {
+    readonly endpoint: WebhookEndpoint;
+    readonly request: AdmissionRequest;
+    /** The HTTP headers, such as `traceparent`, with lowercase names. Empty if the review didn't arrive over HTTP. */
+    readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+  },
+  next: () => Promise<Outcome>,
+) => Promise<Outcome>;
 
 /**
  * Reviews the requests for one webhook in one phase, `mutate` or `validate`, with the plugins of the webhook.
@@ -74,21 +87,19 @@ export interface Reviewer {
   /** Reviews one request. Never rejects: the outcome has the errors of plugins. */
   readonly review: ReviewHandler;
   /** Returns the plugins that would review a request or its Pod template, with the enforcement that they have for it. */
-  select(request: AdmissionRequest): readonly Pick<LoadedPlugin, "name" | "enforcement">[];
+  select(request: AdmissionRequest): readonly Pick<MatchedPlugin, "name" | "enforcement">[];
 }
 
 /**
- * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. The plugins
- * need the `state` from their `setup`.
+ * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint.
  *
- * @param connection - for exceptions that need the CronJob of a Job
- * @param failOnVersionMismatch - see `PipelineOptions`
+ * @param failOnVersionMismatch - whether a plugin fails for a request that it selects only in another API version, so
+ *   that `failurePolicy` applies. Otherwise, such a request is allowed like any other that no plugin selects.
  * @internal
  */
 export function createReviewers(
-  webhooks: readonly LoadedWebhook[],
+  webhooks: readonly RunningWebhook[],
   observer: HandlerObserver = {},
-  connection?: ClusterConnection,
   failOnVersionMismatch = false,
 ): ReadonlyMap<string, Reviewer> {
   const reviewers = webhooks.flatMap((webhook) =>
@@ -100,7 +111,6 @@ export function createReviewers(
         return createReviewer(endpoint, endpointWebhook.plugins, {
           observer,
           reviewTemplate,
-          connection,
           failOnVersionMismatch,
         });
       }),
@@ -112,14 +122,13 @@ export function createReviewers(
 interface ReviewerOptions {
   readonly observer: HandlerObserver;
   readonly reviewTemplate: PodTemplateReviewer | undefined;
-  readonly connection: ClusterConnection | undefined;
   readonly failOnVersionMismatch: boolean;
 }
 
 function createReviewer(
   endpoint: WebhookEndpoint,
-  plugins: readonly LoadedPlugin[],
-  { observer, connection, failOnVersionMismatch, ...own }: ReviewerOptions,
+  plugins: readonly MatchedPlugin[],
+  { observer, failOnVersionMismatch, ...own }: ReviewerOptions,
 ): Reviewer {
   const { phase } = endpoint;
   // Copy the rules, because they are frozen, and V8 reads frozen arrays several times slower.
@@ -130,14 +139,14 @@ function createReviewer(
   const ownSelection: PluginSelection = { plugins, match: matchPlugins, reviewTemplate: own.reviewTemplate };
 
   /** Returns the plugins whose rules match a request, in their configured order, or else any version mismatches. */
-  function matchPlugins(request: AdmissionRequest): LoadedPlugin[] {
+  function matchPlugins(request: AdmissionRequest): MatchedPlugin[] {
     const attributes = getAttributes(request);
     const matchedRules = allRules.filter(({ rule }) => matchesRule(rule, attributes));
     const matched = [...new Set(matchedRules.map(({ plugin }) => plugin))];
     return matched.length > 0 ? matched : listMismatches(request);
   }
 
-  function listMismatches(request: AdmissionRequest): LoadedPlugin[] {
+  function listMismatches(request: AdmissionRequest): MatchedPlugin[] {
     // With `Exact`, the administrator has chosen to let other versions pass.
     if (!failOnVersionMismatch || endpoint.matchPolicy === "Exact") return [];
     // A correct registration sends such a request too, such as an apps/v1 workload beside a rule for `*/v1alpha1/*`.
@@ -168,7 +177,7 @@ function createReviewer(
     // Include the plugins for Pod templates, or an oversized workload would bypass them.
     if (tooComplex !== undefined) matched = [...matched, ...findSkippedTemplatePlugins(selection, request)];
     if (hasExceptions || selection !== ownSelection) {
-      const cronJob = await findCronJob(matched, request, connection);
+      const cronJob = await findCronJob(matched, request);
       matched = applyExceptions(matched, request, Date.now(), cronJob);
     }
 
@@ -183,7 +192,7 @@ function createReviewer(
     return combineResults(results.flat(), phase);
   }
 
-  function select(request: AdmissionRequest): readonly LoadedPlugin[] {
+  function select(request: AdmissionRequest): readonly MatchedPlugin[] {
     const selected = [...matchPlugins(request), ...findSkippedTemplatePlugins(ownSelection, request)];
     return applyExceptions(selected, request, Date.now());
   }
@@ -192,7 +201,7 @@ function createReviewer(
 }
 
 /** Drops the mutators too, which would otherwise run before an unenforced validator. */
-function toAuditingPlugin(plugin: LoadedPlugin): LoadedPlugin {
+function toAuditingPlugin(plugin: MatchedPlugin): MatchedPlugin {
   return { ...plugin, mutate: undefined, enforcement: plugin.enforcement === "enforce" ? "audit" : plugin.enforcement };
 }
 
@@ -200,7 +209,7 @@ function toAuditingPlugin(plugin: LoadedPlugin): LoadedPlugin {
 function findSkippedTemplatePlugins(
   { plugins, reviewTemplate }: PluginSelection,
   request: AdmissionRequest,
-): LoadedPlugin[] {
+): MatchedPlugin[] {
   if (reviewTemplate === undefined || !matchesAnyRule(workloadRules, request)) return [];
   return plugins.filter(({ podTemplates }) => podTemplates !== "off").map(toTemplatePlugin);
 }
@@ -215,7 +224,7 @@ function copyRequest(request: AdmissionRequest): AdmissionRequest {
  * Denies a request whose objects are too complex to review. The denial is attributed to the first enforced plugin, if
  * there is one. An error would fail open with `failurePolicy: Ignore`.
  */
-function handleTooComplex(plugins: readonly LoadedPlugin[], phase: Phase, reason: string): Outcome {
+function handleTooComplex(plugins: readonly MatchedPlugin[], phase: Phase, reason: string): Outcome {
   const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
   if (plugin === undefined) return ALLOWED;
   const message = `the object is too complex to review: ${reason}`;

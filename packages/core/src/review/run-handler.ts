@@ -5,7 +5,8 @@ import { matchesAnyRule } from "../k8s/rule.ts";
 import type { ReviewContext } from "../plugin/define-plugin.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import { listHooks } from "../webhook/join-hooks.ts";
-import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { LoadedHook } from "../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../webhook/running-plugin.ts";
 import { createContext } from "./handler-context.ts";
 import { type PluginError, toPluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
@@ -19,7 +20,7 @@ const TIMED_OUT = Symbol("timed out");
 
 /** Runs one plugin's handler with a timeout. Never rejects: if the handler fails, the result contains the error. */
 export async function runHandler(
-  plugin: LoadedPlugin,
+  plugin: RunningPlugin,
   phase: Phase,
   request: AdmissionRequest,
   scope: ReviewScope,
@@ -120,7 +121,7 @@ async function raceDeadline(promise: Promise<unknown>, deadline: number): Promis
   }
 }
 
-function createTimeoutError({ name }: LoadedPlugin, timeoutMs: number): Error {
+function createTimeoutError({ name }: RunningPlugin, timeoutMs: number): Error {
   const reason =
     timeoutMs === 0
       ? "had no time left, because the review had already timed out"

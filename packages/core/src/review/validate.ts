@@ -1,7 +1,7 @@
 import { deepFreeze, freezeJson } from "../json/freeze.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesAnyRule } from "../k8s/rule.ts";
-import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { MatchedPlugin } from "../webhook/running-plugin.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
 import { dryRunMutator } from "./mutate.ts";
 import type { PluginResult } from "./plugin-result.ts";
@@ -15,7 +15,7 @@ import { runHandler } from "./run-handler.ts";
  * @param isTemplate - whether the request is for the simulated Pod of a workload, which has had no mutating phase
  */
 export function validate(
-  plugins: readonly LoadedPlugin[],
+  plugins: readonly MatchedPlugin[],
   request: AdmissionRequest,
   scope: ReviewScope,
   isTemplate = false,
@@ -37,7 +37,7 @@ export function validate(
  * applied the changes of the plugin's mutator, so the mutator runs again before the validator.
  */
 async function validateUnenforced(
-  plugin: LoadedPlugin,
+  plugin: MatchedPlugin,
   request: AdmissionRequest,
   scope: ReviewScope,
   isTemplate: boolean,

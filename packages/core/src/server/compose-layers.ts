@@ -7,28 +7,12 @@ import { denyReplicaSetLoops } from "../features/guards/replica-set-loops.ts";
 import { withWatchdog } from "../features/guards/watch-review.ts";
 import { withMetricsAndLog } from "../features/telemetry/metrics-and-log.ts";
 import type { Metrics } from "../features/telemetry/server-metrics.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { ClusterConnection } from "../plugin/connection.ts";
-import type { Outcome } from "../review/outcome.ts";
-import type { Reviewer, ReviewHandler } from "../review/reviewer.ts";
+import type { AroundReview, Reviewer, ReviewHandler } from "../review/reviewer.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 
 /** Like a Koa middleware, a layer runs code before and after `next`. */
 type Layer = (next: ReviewHandler, endpoint: WebhookEndpoint) => ReviewHandler;
-
-/**
- * Wraps the review of every admission request, for example to trace it. It must call `next` exactly once and return the
- * result.
- */
-export type AroundReview = (
-  review: {
-    readonly endpoint: WebhookEndpoint;
-    readonly request: AdmissionRequest;
-    /** The HTTP headers, such as `traceparent`, with lowercase names. Empty if the review didn't arrive over HTTP. */
-    readonly headers: Readonly<Record<string, string | string[] | undefined>>;
-  },
-  next: () => Promise<Outcome>,
-) => Promise<Outcome>;
 
 /** What a server adds to its reviews. Offline reviews and the self-test run without these layers. @internal */
 export interface ServerLayerOptions {

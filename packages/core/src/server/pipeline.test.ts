@@ -5,7 +5,7 @@ import { stopClock } from "../../test/stopped-clock.ts";
 import { GatewrightError } from "../diagnostics/errors.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
-import { createPipeline } from "./pipeline.ts";
+import { createPipeline, startPipeline } from "./pipeline.ts";
 
 const NAME = "pods.example.com";
 
@@ -236,7 +236,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       plugin("a", { validate: (_r, context) => void ({ deny } = context) }),
       plugin("b", { validate() {} }),
     ];
-    const { reviewers } = await createPipeline({ webhooks: { [NAME]: { plugins } }, observer });
+    const { reviewers } = await startPipeline({ webhooks: { [NAME]: { plugins } } }, { observer });
     await reviewers.get(`/validate/${NAME}`)?.review(podRequest());
     expect(steps).to.deep.equal(["a", "b"]);
     expect(() => deny("late")).to.throw(GatewrightError, /called deny\(\) after its review had finished/);

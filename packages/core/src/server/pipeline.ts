@@ -1,29 +1,26 @@
-import { Gauge, Registry } from "@prometheus-io/client";
-import { GatewrightError } from "../diagnostics/errors.ts";
-import { describeError, formatCause } from "../diagnostics/format-cause.ts";
+import { Registry } from "@prometheus-io/client";
 import { type Logger, silentLogger } from "../diagnostics/logger.ts";
 import { assertSupportedNode } from "../diagnostics/node-version.ts";
-import { withSafeMessage } from "../diagnostics/redact-error.ts";
-import { watchPluginCode } from "../diagnostics/watch-code.ts";
-import type { AroundClusterCall } from "../features/cluster/call-metrics.ts";
 import { type ClusterSource, openCluster } from "../features/cluster/open-cluster.ts";
-import { createCodeRunner } from "../features/guards/code-runner.ts";
+import { createScopedCluster } from "../features/cluster/scoped-cluster.ts";
+import { guardPlugin } from "../features/guards/guard-plugin.ts";
 import { getWatchdog, startWatchdog } from "../features/guards/watchdog.ts";
 import type { LeaderElectionOptions } from "../features/reconcile/leader-election.ts";
 import { startControllers } from "../features/reconcile/manager.ts";
 import { checkReconcileOptIn } from "../features/reconcile/opt-in.ts";
-import { createPluginMetrics } from "../features/telemetry/plugin-metrics.ts";
-import type { LabelSelector } from "../k8s/label-selector.ts";
+import { addExceptionMetrics } from "../features/telemetry/exception-metrics.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import type { DeclaredRead } from "../plugin/cluster.ts";
 import type { HandlerObserver } from "../review/review-scope.ts";
 import { createReviewers, type Reviewer } from "../review/reviewer.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
-import { type LoadedPlugin, type LoadedWebhook, toLoggableError } from "../webhook/loaded-plugin.ts";
+import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
 import { getNamespacedPolicyRules, getPolicyRules } from "../webhook/rbac.ts";
+import type { RunningPlugin, RunningWebhook, SecretGuard } from "../webhook/running-plugin.ts";
 import { needsNamespaceLabels } from "../webhook/template-mutators.ts";
 import { composeLayers, type ServerLayerOptions } from "./compose-layers.ts";
+import type { ServerOptions } from "./options.ts";
+import { closePlugins, type PluginStates, setUpPlugins } from "./plugin-lifecycle.ts";
 import { createReadiness } from "./plugin-readiness.ts";
 
 /**
@@ -32,7 +29,7 @@ import { createReadiness } from "./plugin-readiness.ts";
  */
 export interface Pipeline {
   /** The webhooks with their started plugins. @internal */
-  readonly webhooks: readonly LoadedWebhook[];
+  readonly webhooks: readonly RunningWebhook[];
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. @internal */
   readonly reviewers: ReadonlyMap<string, Reviewer>;
   /** Returns `reviewers` with the additional layers of a server, such as its metrics. @internal */
@@ -85,10 +82,6 @@ export interface Pipeline {
 /** Only `webhooks` is required. Plugins that read or write objects also need `cluster`. */
 export interface PipelineOptions {
   webhooks: Readonly<Record<string, WebhookOptions>>;
-  /** As in the options of `createServer`. @internal */
-  otherNamespaceSelectors?: Readonly<Record<string, LabelSelector>> | undefined;
-  /** As in the options of `createServer`. @internal */
-  mayBeEmpty?: boolean | undefined;
   /**
    * Connection to the cluster, or a function that creates a connection. Plugins with `reads`, `writes` or `reconcile`
    * need it. The function is called only if a plugin needs the cluster, and the created connection is closed after the
@@ -102,109 +95,107 @@ export interface PipelineOptions {
    * @default true
    */
   reconcile?: boolean;
-  /**
-   * Plugins with `reconcile` get their Leases when this promise resolves.
-   * @default immediately
-   * @internal
-   */
-  started?: Promise<void> | undefined;
   /** Namespace and identity for the Leases. With a kubeconfig, `reconcile` handlers run only if `namespace` is set. */
   leaderElection?: LeaderElectionOptions | undefined;
-  /** Whether the server has a `registration`. @default false @internal */
-  registersWebhooks?: boolean;
+  /** @default silentLogger */
+  log?: Logger;
+}
+
+/** What the program that runs a pipeline adds to it: a server, the tester or the CLI. @internal */
+export interface PipelineHost {
+  /** As in the options of `createServer`. */
+  readonly otherNamespaceSelectors?: ServerOptions["otherNamespaceSelectors"] | undefined;
+  /** Starts the watchdog. One that is already running is always used. */
+  readonly watchdog?: boolean | undefined;
+  /** Plugins with `reconcile` get their Leases when this promise resolves. */
+  readonly started?: Promise<void>;
+  readonly observer?: HandlerObserver;
+  readonly server?: HostServer;
+}
+
+/** What only a server adds. Its plugins also fail for a request that they select only in another API version. @internal */
+export interface HostServer {
+  readonly mayBeEmpty?: boolean | undefined;
+  readonly aroundClusterCall?: ServerOptions["aroundClusterCall"] | undefined;
+  readonly registry: Registry;
+  readonly registersWebhooks: boolean;
   /**
    * Resources that this server converts, such as `example.com/widgets`. Their caches do not count for `unready`,
    * because the API server can fill them only through a ready server.
-   * @default none
-   * @internal
    */
-  convertedResources?: readonly string[] | undefined;
-  /**
-   * Starts the watchdog, as the option of `createServer` does. One that is already running is always used.
-   * @default false
-   * @internal
-   */
-  watchdog?: boolean | undefined;
-  /**
-   * Whether a plugin fails for a request that it selects only in another API version, so that `failurePolicy` applies.
-   * @default false, which allows the request like any other that no plugin selects
-   * @internal
-   */
-  failOnVersionMismatch?: boolean;
-  /** @default silentLogger */
-  log?: Logger;
-  /** @default none @internal */
-  observer?: HandlerObserver;
-  /** @default none @internal */
-  aroundClusterCall?: AroundClusterCall | undefined;
-  /** Adds a `secretGuard` to a plugin. @default errors are never redacted @internal */
-  guardSecrets?: (plugin: LoadedPlugin) => LoadedPlugin;
-  /** Registry for the metrics. @default a new one @internal */
-  registry?: Registry;
+  readonly convertedResources: readonly string[];
+  createSecretGuard(plugin: LoadedPlugin): SecretGuard;
 }
 
 /**
  * Starts the plugins of all webhooks and returns a `Pipeline`. The pipeline reviews admission requests like a server,
- * but without TLS and HTTP. Servers and tests use this function.
+ * but without TLS and HTTP.
  *
  * @throws ConfigurationError before any plugin is set up.
  * @throws GatewrightError `GW_NODE_TOO_OLD` or `GW_CLUSTER_CONFIG`; `GW_PLUGIN_SETUP` after closing the plugins that
  *   were set up.
  */
-export async function createPipeline(options: PipelineOptions): Promise<Pipeline> {
+export function createPipeline(options: PipelineOptions): Promise<Pipeline> {
+  return startPipeline(options, {});
+}
+
+/** Implements `createPipeline`. @internal */
+export async function startPipeline(options: PipelineOptions, host: PipelineHost): Promise<Pipeline> {
   assertSupportedNode();
-  const { log = silentLogger, observer = {}, registry = new Registry(), convertedResources = [] } = options;
-  const hasConversions = convertedResources.length > 0;
-  const hasCluster = options.cluster !== undefined;
-  const loaded = await loadWebhooks(options.webhooks, log, hasConversions || options.mayBeEmpty);
-  const withRunners = mapPlugins(loaded, (plugin) =>
-    withCodeRunner(options.guardSecrets?.(plugin) ?? plugin, observer),
-  );
-  const cluster = await openCluster(withRunners, options.cluster, {
+  const { log = silentLogger } = options;
+  const { observer = {}, started, server } = host;
+  const { registry = new Registry(), convertedResources = [] } = server ?? {};
+  const loaded = await loadWebhooks(options.webhooks, log, convertedResources.length > 0 || server?.mayBeEmpty);
+  const guarded = mapPlugins(loaded, (plugin) => guardPlugin(plugin, observer, server?.createSecretGuard(plugin)));
+  const cluster = await openCluster(guarded, options.cluster, {
     log,
     registry,
-    aroundCall: options.aroundClusterCall,
+    aroundCall: server?.aroundClusterCall,
     isConverted: (key) => convertedResources.includes(removeVersion(key)),
   });
-  const connected = mapPlugins(withRunners, cluster.connectPlugin);
   let reconcile: boolean;
-  let withState: LoadedWebhook[];
+  let states: PluginStates;
   try {
     // Check this first, because `setup` can write.
-    reconcile = checkReconcileOptIn(
-      connected.flatMap((webhook) => webhook.plugins),
-      cluster.backend?.connection,
-      options,
-    );
-    withState = await setUpPlugins(connected, registry, options);
+    reconcile = checkReconcileOptIn(guarded, cluster.backend?.connection, options, server?.registersWebhooks);
+    states = await setUpPlugins(guarded, registry, host.otherNamespaceSelectors);
   } catch (error) {
     await cluster.close();
     throw error;
   }
   // The watchdog starts after `setup`, which may block the event loop for a long time.
-  const stopWatchdog = options.watchdog ? startWatchdog(log) : undefined;
-  const webhooks = mapPlugins(withState, attachWatchdog);
+  const stopWatchdog = host.watchdog ? startWatchdog(log) : undefined;
+  const webhooks = mapPlugins(
+    guarded,
+    (plugin): RunningPlugin => ({
+      ...plugin,
+      state: states.get(plugin),
+      openCluster: createScopedCluster(plugin.name, plugin.access, cluster.backend),
+      connect: cluster.connect,
+      watchdog: getWatchdog(plugin.log),
+    }),
+  );
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   addExceptionMetrics(registry, plugins);
-  const controllers = startControllers(plugins, cluster.backend, { ...options, reconcile, registry });
+  const controllers = startControllers(plugins, cluster.backend, { ...options, reconcile, started, registry });
   const close = async (): Promise<void> => {
     await controllers.close();
-    await closePlugins(plugins);
+    await closePlugins(states);
     await cluster.close();
     stopWatchdog?.();
   };
   // A connection from the caller has a namespace even if no plugin needs it. A function may not have been called.
   const connection = typeof options.cluster === "function" ? cluster.backend?.connection : options.cluster;
-  const reviewers = createReviewers(webhooks, observer, cluster.backend?.connection, options.failOnVersionMismatch);
+  const reviewers = createReviewers(webhooks, observer, server !== undefined);
   const isWatched = plugins.some(({ watchdog }) => watchdog !== undefined);
   let closing: Promise<void> | undefined;
   return {
     webhooks,
     reviewers: composeLayers(reviewers, { log, isWatched }),
-    withServerLayers: (server) => composeLayers(reviewers, { log, isWatched, server }),
+    withServerLayers: (layers) => composeLayers(reviewers, { log, isWatched, server: layers }),
     namespace: connection?.namespace,
     registry,
-    policyRules: getPolicyRules(plugins, hasCluster, needsNamespaceLabels(webhooks)),
+    policyRules: getPolicyRules(plugins, options.cluster !== undefined, needsNamespaceLabels(webhooks)),
     namespacedPolicyRules: getNamespacedPolicyRules(plugins),
     optionalResources: plugins.flatMap(({ access }) =>
       [...access.reads.values()].filter(({ optional }) => optional).map(({ resource }) => resource),
@@ -227,116 +218,9 @@ function removeVersion(resourceKey: string): string {
   return resourceKey.replace(/\/[^/]+\//, "/");
 }
 
-function mapPlugins(webhooks: readonly LoadedWebhook[], map: (plugin: LoadedPlugin) => LoadedPlugin): LoadedWebhook[] {
+function mapPlugins<From extends LoadedPlugin, To extends LoadedPlugin>(
+  webhooks: readonly LoadedWebhook<From>[],
+  map: (plugin: From) => To,
+): LoadedWebhook<To>[] {
   return webhooks.map((webhook) => ({ ...webhook, plugins: webhook.plugins.map(map) }));
-}
-
-/** Returns a copy of a plugin whose uncaught errors are attributed to it, including those of its `reads` functions. */
-function withCodeRunner(plugin: LoadedPlugin, observer: HandlerObserver): LoadedPlugin {
-  const run = createCodeRunner(plugin.name, plugin.log, observer.createErrorHandler?.(plugin));
-  const reads = new Map<string, DeclaredRead>();
-  for (const [resource, read] of plugin.access.reads) {
-    reads.set(resource, { ...read, keep: (object) => run(() => read.keep(object)) });
-  }
-  return { ...plugin, run, access: { ...plugin.access, reads } };
-}
-
-function attachWatchdog(plugin: LoadedPlugin): LoadedPlugin {
-  const watchdog = getWatchdog(plugin.log);
-  return { ...plugin, watchdog, openCluster: (scope) => plugin.openCluster({ watchdog, ...scope }) };
-}
-
-/** Adds a gauge with the expiry of each exception. Expired exceptions are left out. */
-function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[]): void {
-  new Gauge({
-    name: "gatewright_exception_expiry_timestamp_seconds",
-    help: "Expiry of a plugin's exception, in Unix time",
-    labelNames: ["webhook", "plugin", "exception"],
-    registers: [registry],
-    collect() {
-      this.reset();
-      for (const { webhook, name: plugin, exceptions } of plugins) {
-        // Go backwards, so that among exceptions with the same labels, the first one wins. It expires last.
-        for (const { namespace, name, endsAt } of exceptions.toReversed()) {
-          const labels = { webhook, plugin, exception: `${namespace}/${name}` };
-          if (endsAt > Date.now()) this.set(labels, endsAt / 1000);
-        }
-      }
-    },
-  });
-}
-
-/** Calls each plugin's `setup` in turn. Returns copies of the webhooks whose plugins have their `state`. */
-async function setUpPlugins(
-  webhooks: readonly LoadedWebhook[],
-  registry: Registry,
-  { otherNamespaceSelectors }: PipelineOptions,
-): Promise<LoadedWebhook[]> {
-  const ownSelectors = Object.fromEntries(
-    webhooks.flatMap(({ name, registration: { namespaceSelector } }) =>
-      namespaceSelector === undefined ? [] : [[name, namespaceSelector]],
-    ),
-  );
-  const namespaceSelectors = { ...otherNamespaceSelectors, ...ownSelectors };
-  const started: LoadedWebhook[] = [];
-  try {
-    for (const webhook of webhooks) {
-      const plugins: LoadedPlugin[] = [];
-      // Add the webhook before its plugins, so that the ones that are already set up get closed after a failure.
-      started.push({ ...webhook, plugins });
-      for (const plugin of webhook.plugins) plugins.push(await setUpPlugin(plugin, registry, namespaceSelectors));
-    }
-    return started;
-  } catch (error) {
-    await closePlugins(started.flatMap((webhook) => webhook.plugins));
-    throw error;
-  }
-}
-
-const SLOW_SETUP_MS = 10_000;
-
-async function setUpPlugin(
-  plugin: LoadedPlugin,
-  registry: Registry,
-  namespaceSelectors: Readonly<Record<string, LabelSelector>>,
-): Promise<LoadedPlugin> {
-  const { name, config, definition, webhook } = plugin;
-  const log = plugin.secretGuard?.setupLog ?? plugin.log;
-  const slowWarningTimer = setTimeout(
-    () => log.warn(`setup() is still running after ${SLOW_SETUP_MS / 1_000} s; startup is blocked until it finishes`),
-    SLOW_SETUP_MS,
-  );
-  try {
-    const metrics = createPluginMetrics(registry, plugin);
-    const context = { config, log, webhook, enforcement: plugin.enforcement, namespaceSelectors, metrics };
-    const state: unknown = await watchPluginCode(name, () => plugin.run(() => definition.setup?.(context)));
-    return { ...plugin, state };
-  } catch (cause) {
-    const message = `plugin "${name}" failed in setup(): ${describeError(cause)}`;
-    throw new GatewrightError("GW_PLUGIN_SETUP", message, { cause });
-  } finally {
-    clearTimeout(slowWarningTimer);
-  }
-}
-
-/** Timeout for each plugin's `close`. `gatewright manifests` adds the same time to `terminationGracePeriodSeconds`. */
-const CLOSE_TIMEOUT_MS = 10_000;
-
-async function closePlugins(plugins: readonly LoadedPlugin[]): Promise<void> {
-  for (const plugin of plugins.toReversed()) {
-    const { definition, state, run } = plugin;
-    const timeout = Promise.withResolvers<never>();
-    const timer = setTimeout(
-      timeout.reject,
-      CLOSE_TIMEOUT_MS,
-      withSafeMessage(new Error(`timed out after ${CLOSE_TIMEOUT_MS} ms`)),
-    ).unref();
-    try {
-      await Promise.race([run(() => definition.close?.(state)), timeout.promise]);
-    } catch (error) {
-      plugin.log.error({ cause: formatCause(toLoggableError(plugin, error)) }, "close() failed");
-    } finally {
-      clearTimeout(timer);
-    }
-  }
 }

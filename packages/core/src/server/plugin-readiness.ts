@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatCause } from "../diagnostics/format-cause.ts";
 import { createThrottledErrorLog, type Logger } from "../diagnostics/logger.ts";
 import type { ClusterAccess } from "../plugin/cluster.ts";
-import { type LoadedPlugin, toLoggableError } from "../webhook/loaded-plugin.ts";
+import { type RunningPlugin, toLoggableError } from "../webhook/running-plugin.ts";
 
 /** Timeout for a plugin's `ready`. It's just below the default timeout of a readiness probe, which is one second. */
 const READY_TIMEOUT_MS = 900;
@@ -15,13 +15,13 @@ const READY_TIMEOUT_MS = 900;
  *   `quota (cannot watch v1/pods)`
  */
 export function createReadiness(
-  plugins: readonly LoadedPlugin[],
+  plugins: readonly RunningPlugin[],
   getStaleReads: (access: ClusterAccess, ignoreUnserved: boolean) => string[],
 ): (options?: { ignoreUnserved: boolean }) => Promise<string[]> {
   // Probes share a pending call, so that calls to a hanging `ready` don't pile up.
-  const pendingChecks = new Map<LoadedPlugin, Promise<boolean>>();
+  const pendingChecks = new Map<RunningPlugin, Promise<boolean>>();
   const errorLoggers = new Map<Logger, ReturnType<typeof createThrottledErrorLog>>();
-  const callReady = async (plugin: LoadedPlugin): Promise<boolean> => {
+  const callReady = async (plugin: RunningPlugin): Promise<boolean> => {
     const { definition, state, log, run } = plugin;
     try {
       return (await run(() => definition.ready?.(state))) !== false;
@@ -32,7 +32,7 @@ export function createReadiness(
       return false;
     }
   };
-  const isReady = async (plugin: LoadedPlugin): Promise<boolean> => {
+  const isReady = async (plugin: RunningPlugin): Promise<boolean> => {
     if (plugin.definition.ready === undefined) return true;
     let result = pendingChecks.get(plugin);
     if (result === undefined) {

@@ -7,10 +7,10 @@ import {
   getDefaultConversionPath,
   toConversionEndpoint,
 } from "../features/conversion/endpoint.ts";
-import { guardAroundReview, guardSecrets } from "../features/guards/guard-secrets.ts";
+import { createSecretGuard, guardAroundReview } from "../features/guards/guard-secrets.ts";
 import { createSanityCheck } from "../features/guards/sanity-check.ts";
 import { REACHABILITY_PATH, reachabilityRoute } from "../features/rollout/reachability.ts";
-import { limitSelfTestLog } from "../features/rollout/self-test/limit-log.ts";
+import { isInSelfTest, limitSelfTestLog } from "../features/rollout/self-test/limit-log.ts";
 import { createLogger } from "../features/telemetry/create-logger.ts";
 import { createHandlerObserver } from "../features/telemetry/handler-observer.ts";
 import { listenForMetrics } from "../features/telemetry/metrics-listener.ts";
@@ -22,7 +22,7 @@ import { isDryRun } from "../k8s/dry-run.ts";
 import type { Reviewer } from "../review/reviewer.ts";
 import { getDefaultPath, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
-import { createPipeline, type Pipeline } from "./pipeline.ts";
+import { type Pipeline, startPipeline } from "./pipeline.ts";
 import { validateOptions } from "./validate-options.ts";
 
 /** The running plugins, and the functions that review the requests of each webhook. */
@@ -60,24 +60,29 @@ export async function startWebhooks(
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
   const metrics = createMetrics();
   const cluster = shareConnection(options.cluster);
-  const pipeline = await createPipeline({
-    webhooks,
-    otherNamespaceSelectors: options.otherNamespaceSelectors,
-    mayBeEmpty: options.mayBeEmpty,
-    convertedResources: conversions.map(({ resource }) => resource),
-    leaderElection,
-    registersWebhooks: options.registration !== undefined,
-    started,
-    log: limitSelfTestLog(log),
-    // Pass the user's own connection as it is, because the pipeline closes one that it gets from a function.
-    cluster: typeof options.cluster === "function" ? cluster.connection : options.cluster,
-    observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
-    aroundClusterCall: options.aroundClusterCall,
-    guardSecrets,
-    registry: metrics.registry,
-    watchdog: options.watchdog,
-    failOnVersionMismatch: true,
-  });
+  const pipeline = await startPipeline(
+    {
+      webhooks,
+      leaderElection,
+      log: limitSelfTestLog(log),
+      // Pass the user's own connection as it is, because the pipeline closes one that it gets from a function.
+      cluster: typeof options.cluster === "function" ? cluster.connection : options.cluster,
+    },
+    {
+      otherNamespaceSelectors: options.otherNamespaceSelectors,
+      watchdog: options.watchdog,
+      started,
+      observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
+      server: {
+        mayBeEmpty: options.mayBeEmpty,
+        aroundClusterCall: options.aroundClusterCall,
+        registry: metrics.registry,
+        registersWebhooks: options.registration !== undefined,
+        convertedResources: conversions.map(({ resource }) => resource),
+        createSecretGuard: (plugin) => createSecretGuard(plugin, isInSelfTest),
+      },
+    },
+  );
   const endpoints = [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint);
   const conversionEndpoints = conversions.map(toConversionEndpoint);
   if (!isSelfRegistering) warnAboutSplitWebhooks(endpoints, log);

@@ -3,9 +3,9 @@ import type { AdmissionObject, AdmissionRequest } from "../k8s/admission-review.
 import { matchesGlob } from "../k8s/glob.ts";
 import { getAttributes } from "../k8s/rule.ts";
 import { findWorkload, type Workload } from "../k8s/workload.ts";
-import type { ClusterConnection } from "../plugin/connection.ts";
 import type { LoadedException, LoadedPlugin } from "./loaded-plugin.ts";
 import type { PluginException } from "./options.ts";
+import type { MatchedPlugin, RunningPlugin } from "./running-plugin.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 const WARNING_PERIOD_MS = 14 * DAY_MS;
@@ -46,21 +46,21 @@ export function readsJobs({ exceptions = [] }: Partial<Pick<LoadedPlugin, "excep
  * needs an API call, because the Pod names only its Job. Returns undefined if no exception depends on the CronJob.
  */
 export async function findCronJob(
-  plugins: readonly LoadedPlugin[],
+  plugins: readonly RunningPlugin[],
   request: AdmissionRequest,
-  connection: ClusterConnection | undefined,
 ): Promise<string | undefined> {
   if (createsSubresource(request)) return undefined;
   const { namespace = "" } = request;
   const workload = listWorkloads(request).find(({ kind }) => kind === "Job");
-  if (connection === undefined || workload === undefined) return undefined;
+  if (workload === undefined) return undefined;
   const plugin = plugins.find(
     (candidate) =>
       readsJobs(candidate) && candidate.exceptions.some((exception) => matchesGlob(exception.namespace, namespace)),
   );
   if (plugin === undefined) return undefined;
   try {
-    const job = await connection.get(JOBS, workload.name, { namespace, timeoutMs: JOB_LOOKUP_TIMEOUT_MS });
+    const connection = await plugin.connect?.();
+    const job = await connection?.get(JOBS, workload.name, { namespace, timeoutMs: JOB_LOOKUP_TIMEOUT_MS });
     const owner = job && findWorkload({ object: job as AdmissionObject, oldObject: null });
     return owner?.kind === "CronJob" ? owner.name : undefined;
   } catch (error) {
@@ -77,12 +77,12 @@ export async function findCronJob(
  * @param now - the current time, in milliseconds since the epoch
  * @param cronJob - the result of `findCronJob`
  */
-export function applyExceptions(
-  plugins: readonly LoadedPlugin[],
+export function applyExceptions<Plugin extends LoadedPlugin>(
+  plugins: readonly Plugin[],
   request: AdmissionRequest,
   now: number,
   cronJob = "",
-): readonly LoadedPlugin[] {
+): readonly (Plugin & Pick<MatchedPlugin, "exception">)[] {
   return plugins.map((plugin) => {
     const exception = plugin.exceptions.find(
       (candidate) => now < candidate.endsAt && covers(candidate, request, cronJob),

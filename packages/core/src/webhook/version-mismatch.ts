@@ -3,8 +3,9 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { toApiVersion } from "../k8s/resource.ts";
 import { getAttributes, matchesRule, type RequestAttributes, type Rule } from "../k8s/rule.ts";
 import type { Phase } from "./endpoint.ts";
-import type { LoadedHook, LoadedPlugin } from "./loaded-plugin.ts";
+import type { LoadedHook } from "./loaded-plugin.ts";
 import { hasObjectLabel } from "./object-label.ts";
+import type { RunningPlugin } from "./running-plugin.ts";
 
 /** Events are the only resource that the API server serves in two API groups. */
 const EVENT_GROUPS = ["", "events.k8s.io"];
@@ -16,10 +17,10 @@ const EVENT_GROUPS = ["", "events.k8s.io"];
  * @param unmatched - the plugins whose rules don't match the request
  */
 export function findVersionMismatches(
-  unmatched: readonly LoadedPlugin[],
+  unmatched: readonly RunningPlugin[],
   phase: Phase,
   request: AdmissionRequest,
-): LoadedPlugin[] {
+): RunningPlugin[] {
   const attributes = getAttributes(request);
   const { username = "" } = request.userInfo;
   return unmatched.flatMap((plugin) => {
@@ -47,7 +48,7 @@ function formatMismatch(rule: Rule, request: RequestAttributes): string {
 }
 
 /** Returns a stand-in for a plugin, whose hook in this phase always fails with `GW_VERSION_MISMATCH`. */
-export function toFailingPlugin(plugin: LoadedPlugin, phase: Phase, message: string): LoadedPlugin {
+export function toFailingPlugin(plugin: RunningPlugin, phase: Phase, message: string): RunningPlugin {
   const { hooks: _joined, ...hook } = plugin[phase] as LoadedHook;
   const handle = (): never => {
     throw new GatewrightError("GW_VERSION_MISMATCH", message);

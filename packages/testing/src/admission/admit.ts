@@ -11,7 +11,7 @@ import type {
 } from "@gatewright/core";
 import { isPlugin } from "@gatewright/core/config";
 import { isCustomGroup, NAME_LABEL } from "@gatewright/core/k8s";
-import { createPipeline, type Pipeline, type PipelineOptions } from "@gatewright/core/review";
+import { type HandlerObserver, type Pipeline, startPipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { CallDelayer } from "./call-delayer.ts";
 import { findDefinition, withDefaults } from "./defaults.ts";
@@ -113,10 +113,10 @@ export async function admit(
   const definition = await findDefinition(request, options.cluster);
   const { cluster, namespaceLabels, close } = await openCluster(webhooksByName, request, options);
   const delayer = new CallDelayer();
-  const observer: PipelineOptions["observer"] = { aroundHandler: ({ context }, next) => next(delayer.wrap(context)) };
+  const observer: HandlerObserver = { aroundHandler: ({ context }, next) => next(delayer.wrap(context)) };
   let pipeline: Pipeline | undefined;
   try {
-    pipeline = await createPipeline({ webhooks: webhooksByName, cluster, observer, reconcile: false });
+    pipeline = await startPipeline({ webhooks: webhooksByName, cluster, reconcile: false }, { observer });
     return (await traceRequest(pipeline, request, { ...options, namespaceLabels, definition })).result;
   } finally {
     await pipeline?.close();

@@ -1,5 +1,5 @@
 import { definePlugin, type Plugin } from "@gatewright/core";
-import type { PipelineOptions } from "@gatewright/core/review";
+import type { HandlerObserver } from "@gatewright/core/review";
 import type { Problem } from "./assertions.ts";
 import { getErrorMessage } from "./error-message.ts";
 import { type SetupResources, trackSetup } from "./open-handles.ts";
@@ -37,7 +37,7 @@ export class PluginMonitor {
     return this.#uncaught.size > 0;
   }
 
-  createObserver(): NonNullable<PipelineOptions["observer"]> {
+  createObserver(): HandlerObserver {
     return {
       sharedValueAdded: (path) => {
         const message =

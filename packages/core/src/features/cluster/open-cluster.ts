@@ -12,12 +12,12 @@ import type { Logger } from "../../diagnostics/logger.ts";
 import type { ClusterAccess } from "../../plugin/cluster.ts";
 import type { ClusterConnection } from "../../plugin/connection.ts";
 import { readsJobs } from "../../webhook/exceptions.ts";
-import type { LoadedPlugin, LoadedWebhook } from "../../webhook/loaded-plugin.ts";
+import type { LoadedWebhook } from "../../webhook/loaded-plugin.ts";
 import { type Cache, startPluginCaches } from "./cache/cache.ts";
 import { monitorCacheMemory } from "./cache/cache-memory.ts";
 import { type AroundClusterCall, instrumentConnection } from "./call-metrics.ts";
 import { systemClock } from "./clock.ts";
-import { type ClusterBackend, createScopedCluster } from "./scoped-cluster.ts";
+import type { ClusterBackend } from "./scoped-cluster.ts";
 import { createUsernameLookup } from "./username.ts";
 
 /**
@@ -30,8 +30,8 @@ export type ClusterSource = ClusterConnection | (() => ClusterConnection | Promi
 export interface OpenCluster {
   /** Connection and caches for all plugins; undefined without a cluster. */
   readonly backend: ClusterBackend | undefined;
-  /** Returns a copy of a plugin whose `context.cluster` and `context.can` use this cluster. */
-  connectPlugin(plugin: LoadedPlugin): LoadedPlugin;
+  /** Returns the connection, which may only be opened on first use; undefined without a cluster. */
+  readonly connect: (() => Promise<ClusterConnection>) | undefined;
   /** Returns the resources in a plugin's `reads` whose stale cache makes the server unready. */
   getStaleReads(access: ClusterAccess, ignoreUnserved: boolean): string[];
   /** Returns the reads in other namespaces that haven't worked yet, such as `v1/configmaps in team-a`. */
@@ -49,7 +49,7 @@ interface OpenClusterOptions {
 
 const NO_CLUSTER: OpenCluster = {
   backend: undefined,
-  connectPlugin: (plugin) => plugin,
+  connect: undefined,
   getStaleReads: () => [],
   getPendingForeignReads: () => [],
   close: async () => {},
@@ -100,7 +100,7 @@ export async function openCluster(
   if (!needsCluster && !plugins.some(readsJobs)) {
     return {
       ...NO_CLUSTER,
-      connectPlugin: (plugin) => ({ ...plugin, connect: getConnection }),
+      connect: getConnection,
       close: lazyConnection.close,
     };
   }
@@ -124,11 +124,7 @@ export async function openCluster(
   const isBlocking = (cache: Cache) => !cache.isReady() && !(isForeign(cache) && cache.wasForbidden());
   return {
     backend,
-    connectPlugin: (plugin) => ({
-      ...plugin,
-      connect: getConnection,
-      openCluster: createScopedCluster(plugin.name, plugin.access, backend),
-    }),
+    connect: getConnection,
     getStaleReads: (access, ignoreUnserved) =>
       [...access.reads.values()]
         .filter(({ resource }) => !isConverted(resource))

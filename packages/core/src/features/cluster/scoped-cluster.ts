@@ -21,6 +21,7 @@ import type {
 } from "../../plugin/cluster.ts";
 import { formatReadExample, getSelections, isLimitedByName } from "../../plugin/cluster.ts";
 import type { CallOptions, ClusterConnection, WriteOptions } from "../../plugin/connection.ts";
+import { detach } from "../../plugin/watchdog-types.ts";
 import { abortable } from "./abortable.ts";
 import type { Cache } from "./cache/cache.ts";
 import { createTransform, getKept } from "./cache/keep.ts";
@@ -455,12 +456,6 @@ class ScopedCluster {
     const error = new GatewrightError(code, `plugin "${this.#shared.plugin}" ${text}`);
     throw this.#scope.recordMisuse(error);
   }
-}
-
-/** Calls the API server outside of the plugin's context, so that terminating plugin code can't interrupt the call. */
-export async function detach<T>({ watchdog }: Pick<HandlerScope, "watchdog">, call: () => Promise<T>): Promise<T> {
-  // Awaiting here rejects in the plugin's async context, so a call that it doesn't await counts as its own error.
-  return await (watchdog?.isolate(call) ?? call());
 }
 
 function selectsNamespace(selection: ObjectSelection, namespace: string | undefined): boolean {

@@ -1,5 +1,5 @@
 import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.ts";
-import type { CallScope, CodeRunner } from "../../webhook/loaded-plugin.ts";
+import type { CallScope, CodeRunner } from "../../webhook/running-plugin.ts";
 import { revertPollution } from "./built-ins.ts";
 import { currentCode, type PluginCode } from "./current-plugin.ts";
 

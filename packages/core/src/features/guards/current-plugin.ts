@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { CallScope } from "../../webhook/loaded-plugin.ts";
+import type { CallScope } from "../../webhook/running-plugin.ts";
 
 /**
  * Describes running code of a plugin, such as a handler or `setup`. The plugin's sockets and timers can retain this

@@ -5,28 +5,37 @@ import { mapErrors } from "../../diagnostics/map-errors.ts";
 import { redactError } from "../../diagnostics/redact-error.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
 import { includesValue, matchesResource } from "../../k8s/rule.ts";
-import type { AroundReview } from "../../server/compose-layers.ts";
-import type { LoadedPlugin, SecretGuard } from "../../webhook/loaded-plugin.ts";
-import { selfTestLogKeys } from "../rollout/self-test/limit-log.ts";
+import type { AroundReview } from "../../review/reviewer.ts";
+import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { SecretGuard } from "../../webhook/running-plugin.ts";
 import { redactUnattributedErrors } from "./uncaught-errors.ts";
 
 const SECRETS = "v1/secrets";
 
 /**
- * Returns a copy of a plugin whose errors are redacted if they could quote a Secret.
+ * Creates the guard that redacts a plugin's errors if they could quote a Secret.
  *
  * Once a plugin has read a Secret from the cluster, that applies to all of its errors, because plugins keep such
  * credentials for later calls. A reviewed Secret affects its own review, and errors that belong to no request.
+ *
+ * @param isSample - returns whether the current review is made up, so that its Secret is none
  */
-export function guardSecrets(plugin: LoadedPlugin): LoadedPlugin {
+export function createSecretGuard(plugin: LoadedPlugin, isSample: () => boolean): SecretGuard {
   const { access, log } = plugin;
+  const hasSecret = (request: AdmissionRequest): boolean => isForSecret(request) && !isSample();
   // Every write except a deletion returns the whole Secret.
   let hasRead = [...(access.writes.get(SECRETS) ?? [])].some((verb) => verb !== "delete");
   let hasReviewed = false;
   if (hasRead) redactUnattributedErrors();
-  const mayGetSecrets = hasRead || access.reads.has(SECRETS) || selectsSecrets(plugin);
-  const secretGuard: SecretGuard = {
-    setupLog: mayGetSecrets ? redactLoggedErrors(log, () => hasRead || hasReviewed) : log,
+  const mayRead = hasRead || access.reads.has(SECRETS);
+  return {
+    log: mayRead ? redactLoggedErrors(log, () => hasRead) : log,
+    setupLog: mayRead || selectsSecrets(plugin) ? redactLoggedErrors(log, () => hasRead || hasReviewed) : log,
+    startRead(resource) {
+      if (resource !== SECRETS) return;
+      hasRead = true;
+      redactUnattributedErrors();
+    },
     startReview(request, reviewLog) {
       if (!hasSecret(request)) return reviewLog;
       hasReviewed = true;
@@ -35,19 +44,6 @@ export function guardSecrets(plugin: LoadedPlugin): LoadedPlugin {
     },
     redact: (error, request) => (hasRead || (request ? hasSecret(request) : hasReviewed) ? redactError(error) : error),
   };
-  const read = access.reads.get(SECRETS);
-  if (read === undefined && !hasRead) return { ...plugin, secretGuard };
-  const reads = new Map(access.reads);
-  if (read !== undefined) {
-    // Every Secret passes through this function, whether it's cached or not.
-    const keep: typeof read.keep = (secret) => {
-      hasRead = true;
-      redactUnattributedErrors();
-      return read.keep(secret);
-    };
-    reads.set(SECRETS, { ...read, keep });
-  }
-  return { ...plugin, secretGuard, access: { ...access, reads }, log: redactLoggedErrors(log, () => hasRead) };
 }
 
 /** Redacts the errors that `aroundReview` throws for a Secret. */
@@ -56,7 +52,7 @@ export function guardAroundReview(aroundReview: AroundReview): AroundReview {
     try {
       return await aroundReview(review, next);
     } catch (error) {
-      throw hasSecret(review.request) ? redactError(error) : error;
+      throw isForSecret(review.request) ? redactError(error) : error;
     }
   };
 }
@@ -67,9 +63,8 @@ function selectsSecrets({ mutate, validate }: LoadedPlugin): boolean {
   );
 }
 
-function hasSecret({ resource }: AdmissionRequest): boolean {
-  // The Secrets of the self-test are samples.
-  return resource.group === "" && resource.resource === "secrets" && selfTestLogKeys.getStore() === undefined;
+function isForSecret({ resource }: AdmissionRequest): boolean {
+  return resource.group === "" && resource.resource === "secrets";
 }
 
 /** Returns a logger that redacts errors while `isActive` returns true. */

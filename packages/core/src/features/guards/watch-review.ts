@@ -3,7 +3,7 @@ import { type OnTerminated, type Sender, TerminatedError, type WatchedCall } fro
 import { ALLOWED, type Outcome } from "../../review/outcome.ts";
 import type { HandlerScheduler } from "../../review/review-scope.ts";
 import type { ReviewHandler } from "../../review/reviewer.ts";
-import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import { isolate, runInThisTurn } from "./isolate.ts";
 
 /** Wraps a review so that the watchdog can terminate its handlers. */
@@ -49,7 +49,7 @@ class WatchedScheduler implements HandlerScheduler {
     return this.#isTerminated ? new Promise(() => {}) : undefined;
   }
 
-  watch(plugin: LoadedPlugin, sender: Sender): WatchedCall | undefined {
+  watch(plugin: RunningPlugin, sender: Sender): WatchedCall | undefined {
     // A plugin's sockets can retain the callback, so it must not be a closure that captures the request.
     return plugin.watchdog?.watch(sender, this.#terminate.bind(this));
   }

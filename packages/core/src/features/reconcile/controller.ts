@@ -1,4 +1,4 @@
-import { toLoggableError } from "../../webhook/loaded-plugin.ts";
+import { toLoggableError } from "../../webhook/running-plugin.ts";
 import type { Clock } from "../cluster/clock.ts";
 import { formatKey, type KeySource } from "./keys.ts";
 import type { ReconcileMetrics, ResultLabel } from "./metrics.ts";

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from "../../k8s/object.ts";
 import type { AnyReconcileHook, ObjectKey } from "../../plugin/reconcile-types.ts";
-import { toLoggableError } from "../../webhook/loaded-plugin.ts";
+import { toLoggableError } from "../../webhook/running-plugin.ts";
 import { getKept, isIgnored } from "../cluster/cache/keep.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import { getCaches, type ReconcilingPlugin, type WatchedCache } from "./watched-caches.ts";

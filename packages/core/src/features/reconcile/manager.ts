@@ -1,5 +1,5 @@
 import { Gauge, type Registry } from "@prometheus-io/client";
-import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import { type Clock, systemClock } from "../cluster/clock.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import { type Controller, startController } from "./controller.ts";
@@ -48,7 +48,7 @@ interface ReconcilerOptions extends Required<LeaderElectionOptions> {
  * `reconcile()`.
  */
 export function startControllers(
-  plugins: readonly LoadedPlugin[],
+  plugins: readonly RunningPlugin[],
   backend: ClusterBackend | undefined,
   { reconcile = true, started, leaderElection = {}, registry }: ControllerManagerOptions,
   clock: Clock = systemClock,

@@ -1,6 +1,6 @@
 import { ConfigurationError, createIssue } from "../../diagnostics/errors.ts";
 import type { ClusterConnection } from "../../plugin/connection.ts";
-import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { LoadedWebhook } from "../../webhook/loaded-plugin.ts";
 import type { ControllerManagerOptions } from "./manager.ts";
 
 const REASON = "because this server connects with a kubeconfig";
@@ -13,14 +13,15 @@ const ADVICE = "set leaderElection.namespace only if no other installation runs 
  * @throws ConfigurationError instead of warning, with `registersWebhooks`: the cluster would depend on half a plugin
  */
 export function checkReconcileOptIn(
-  plugins: readonly LoadedPlugin[],
+  webhooks: readonly LoadedWebhook[],
   connection: ClusterConnection | undefined,
-  options: Pick<ControllerManagerOptions, "reconcile" | "leaderElection"> & { registersWebhooks?: boolean },
+  options: Pick<ControllerManagerOptions, "reconcile" | "leaderElection">,
+  registersWebhooks = false,
 ): boolean {
   if (options.reconcile === false) return false;
   if (!connection?.usesKubeconfig || options.leaderElection?.namespace !== undefined) return true;
-  const reconciling = plugins.filter(({ reconcile }) => reconcile !== undefined);
-  if (options.registersWebhooks && reconciling.length > 0) {
+  const reconciling = webhooks.flatMap(({ plugins }) => plugins).filter(({ reconcile }) => reconcile !== undefined);
+  if (registersWebhooks && reconciling.length > 0) {
     throw new ConfigurationError(
       reconciling.map(({ name }) =>
         createIssue(

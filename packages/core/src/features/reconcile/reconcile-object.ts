@@ -67,6 +67,7 @@ export async function reconcileObject(
       return error;
     },
     signal: term.signal,
+    watchdog,
     rejectsUnserved: true,
     readDigits,
   };

@@ -1,10 +1,10 @@
 import type { DeclaredRead } from "../../plugin/cluster.ts";
-import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import type { Cache } from "../cluster/cache/cache.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 
-export type ReconcilingPlugin = LoadedPlugin & {
-  readonly reconcile: NonNullable<LoadedPlugin["reconcile"]>;
+export type ReconcilingPlugin = RunningPlugin & {
+  readonly reconcile: NonNullable<RunningPlugin["reconcile"]>;
 };
 
 export type WatchedCache = Omit<Cache, "close">;

@@ -1,6 +1,6 @@
 /** Tells apart the listings of a plugin that is in several webhooks, and finds out which one has become which. */
 import { isEqualData } from "../../json/values.ts";
-import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import type { OwnCall, RecordedCall, RecordedPlugin } from "./record.ts";
 import { covers } from "./selectors.ts";
 
@@ -10,7 +10,7 @@ export interface Listing extends RecordedPlugin {
 }
 
 export interface OwnListing extends Listing, OwnCall {
-  readonly plugin: LoadedPlugin;
+  readonly plugin: RunningPlugin;
 }
 
 /** A plugin that only warns can't stand in for one that is enforced, so the two count as different plugins. */

@@ -9,7 +9,7 @@ import { isPlain, isRecord } from "../../json/values.ts";
 import type { Rule } from "../../k8s/rule.ts";
 import { isApplied } from "../../review/enforcement.ts";
 import { type Phase, toEndpoint } from "../../webhook/endpoint.ts";
-import type { LoadedPlugin, LoadedWebhook } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin, RunningWebhook } from "../../webhook/running-plugin.ts";
 import { splitPhaseByHooks } from "../../webhook/separate-versions.ts";
 import { type Selectors, toSelectors } from "./selectors.ts";
 
@@ -59,7 +59,7 @@ export interface RecordedPlugin {
 
 /** A webhook with only the plugins of one phase, and its entry in the record. */
 export interface OwnCall {
-  readonly webhook: LoadedWebhook;
+  readonly webhook: RunningWebhook;
   readonly call: RecordedCall;
 }
 
@@ -69,7 +69,7 @@ export interface OwnCall {
  *
  * @param secret - a text that the replicas of all versions know
  */
-export function createRecord(webhooks: readonly LoadedWebhook[], phase: Phase, secret: string): RegistrationRecord {
+export function createRecord(webhooks: readonly RunningWebhook[], phase: Phase, secret: string): RegistrationRecord {
   return { phase, keyId: getKeyId(secret), calls: listOwnCalls(webhooks, phase, secret).map(({ call }) => call) };
 }
 
@@ -77,7 +77,7 @@ export function getKeyId(secret: string): string {
   return hash("", secret);
 }
 
-export function listOwnCalls(webhooks: readonly LoadedWebhook[], phase: Phase, secret: string): OwnCall[] {
+export function listOwnCalls(webhooks: readonly RunningWebhook[], phase: Phase, secret: string): OwnCall[] {
   return webhooks
     .flatMap((webhook) => splitPhaseByHooks(webhook, phase))
     .map((webhook) => {
@@ -93,7 +93,7 @@ export function listOwnCalls(webhooks: readonly LoadedWebhook[], phase: Phase, s
 }
 
 /** Leaves out `podTemplates`, because the review of a template is always a dry run. */
-function formatOptions({ config, enforcement, exceptions }: LoadedPlugin): string {
+function formatOptions({ config, enforcement, exceptions }: RunningPlugin): string {
   return JSON.stringify([config, enforcement, exceptions], (_, value: unknown) => {
     if (typeof value === "bigint") return String(value);
     if (!isRecord(value)) return value;

@@ -4,7 +4,7 @@ import { matchesRule } from "../../k8s/rule.ts";
 import { createPodTemplateReviewer } from "../../review/review-pod-template.ts";
 import type { PluginSelection, Reviewer, ReviewHandler } from "../../review/reviewer.ts";
 import type { Phase } from "../../webhook/endpoint.ts";
-import type { LoadedPlugin, LoadedWebhook } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin, RunningWebhook } from "../../webhook/running-plugin.ts";
 import { findVersionMismatches, toFailingPlugin } from "../../webhook/version-mismatch.ts";
 import type { OwnListing } from "./listings.ts";
 import { getKeyId, listOwnCalls, type RecordedCall, type RegistrationRecord } from "./record.ts";
@@ -21,7 +21,7 @@ const MAX_SELECTIONS = 500;
 
 /** The running version. */
 export interface OwnVersion {
-  readonly webhooks: readonly LoadedWebhook[];
+  readonly webhooks: readonly RunningWebhook[];
   /** The reviewers by their paths. Their metrics, Events and watchdog apply to another version's calls too. */
   readonly reviewers: ReadonlyMap<string, Reviewer>;
   /** As for `createRecord`. */
@@ -71,7 +71,7 @@ function compareCalls({ phase, keyId, calls }: RegistrationRecord, { webhooks, s
   const list = (call: RecordedCall) => call.plugins.map((plugin) => ({ ...plugin, call }));
   const ownCalls = listOwnCalls(webhooks, phase, secret);
   const own = ownCalls.flatMap(({ webhook, call }) =>
-    list(call).map((listing, index) => ({ ...listing, webhook, plugin: webhook.plugins[index] as LoadedPlugin })),
+    list(call).map((listing, index) => ({ ...listing, webhook, plugin: webhook.plugins[index] as RunningPlugin })),
   );
   const registered = calls.flatMap(list);
   return calls.map((call) => {
@@ -84,7 +84,7 @@ function toSelection(
   listings: readonly OwnListing[],
   { sent }: RequestFacts,
   phase: Phase,
-  all: readonly LoadedWebhook[],
+  all: readonly RunningWebhook[],
 ): PluginSelection {
   const plugins = listings.map(({ plugin }) => plugin);
   const matched = plugins.filter((plugin) => plugin[phase]?.rules.some((rule) => matchesRule(rule, sent)));

@@ -4,7 +4,7 @@ import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.t
 import { toPluginError } from "../../review/plugin-error.ts";
 import { describeRequest } from "../../review/request-log.ts";
 import type { HandlerObserver } from "../../review/review-scope.ts";
-import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { PluginIdentity } from "../../webhook/running-plugin.ts";
 import type { Metrics } from "./server-metrics.ts";
 
 /**
@@ -20,7 +20,7 @@ const SLOW_MS = 500;
 export function createHandlerObserver(metrics: Metrics): HandlerObserver {
   const loggers = new WeakMap<Logger, ReturnType<typeof createThrottledErrorLog>>();
   const countAndLogError = (
-    { webhook, name, log }: LoadedPlugin,
+    { webhook, name, log }: PluginIdentity,
     fields: { code: ErrorCode; [field: string]: unknown },
     message: string,
   ): void => {

@@ -6,8 +6,8 @@ import { type Handler, plugin, podRequest } from "../../../test/reviews.ts";
 import { type StoppedClock, stopClock } from "../../../test/stopped-clock.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
 import type { Outcome } from "../../review/outcome.ts";
-import type { AroundReview } from "../../server/compose-layers.ts";
-import { createPipeline } from "../../server/pipeline.ts";
+import type { AroundReview } from "../../review/reviewer.ts";
+import { startPipeline } from "../../server/pipeline.ts";
 import type { Phase } from "../../webhook/endpoint.ts";
 import type { PluginEntry } from "../../webhook/options.ts";
 import { createHandlerObserver } from "./handler-observer.ts";
@@ -37,7 +37,7 @@ async function setUp(
     plugin: plugin(name, { [phase]: handle }),
   }));
   const observer = createHandlerObserver(metrics);
-  const pipeline = await createPipeline({ webhooks: { [NAME]: { plugins } }, log, observer });
+  const pipeline = await startPipeline({ webhooks: { [NAME]: { plugins } }, log }, { observer });
   const reviewer = pipeline.withServerLayers({ metrics, log, aroundReview: around }).get(`/${phase}/${NAME}`);
   if (reviewer === undefined) throw new Error("no reviewer");
   return {

@@ -4,6 +4,10 @@ import type { Logger } from "../../../diagnostics/logger.ts";
 /** Set during a review of the self-test. Holds a key for each level at which a plugin has already logged. */
 export const selfTestLogKeys = new AsyncLocalStorage<Set<string>>();
 
+export function isInSelfTest(): boolean {
+  return selfTestLogKeys.getStore() !== undefined;
+}
+
 /**
  * Returns a logger for plugins. During the self-test, it writes only one line per plugin and level, marked with
  * `selfTest: true`. Otherwise, a plugin whose backend is down would log the same error for every sample.
