@@ -2,19 +2,24 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type DefaultState, type Middleware, type Next } from "koa";
 import { createThrottledErrorLog } from "../diagnostics/logger.ts";
-import { getRecordId, toPlainPath } from "../features/rollout/record-paths.ts";
 import type { HttpContext } from "./body.ts";
 import { countRejection, type Route, RouteRunner, type RouteRunnerOptions } from "./route-runner.ts";
 
 const MAX_LOGGED_PATH_LENGTH = 256;
 
+/** How to handle a request to a path that isn't a configured one. */
+export interface ResolvedPath {
+  /** The path that middleware gets instead. */
+  readonly path: string;
+  /** Returns a route that takes precedence over the configured one. It gets the path as middleware has left it. */
+  findRoute?(path: string): Route | undefined;
+}
+
 export interface HttpHandlerOptions extends RouteRunnerOptions {
   /** The routes of the webhooks and conversions by their URL paths. */
   routes: ReadonlyMap<string, Route>;
-  /** Returns a route for a path that is only known at run time, such as the self-test's. @default none */
-  findFallback?(path: string): Route | undefined;
-  /** Returns the route for a path that had the ID of a record. @default the route of the plain path */
-  getRecordedRoute?(plainPath: string, id: string): Route;
+  /** Resolves a path that `routes` lacks, such as one that is only known at run time. */
+  resolvePath(path: string): ResolvedPath | undefined;
   /** Koa middleware that runs before every request. @default none */
   middleware?: readonly ((ctx: never, next: Next) => unknown)[] | undefined;
   /** Returns why the server is not ready; empty if it is ready. */
@@ -42,19 +47,12 @@ export interface HttpHandler {
 
 /** Creates the functions that handle HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
-  const { routes, findFallback, getRecordedRoute, isDraining, sanityCheck, log, middleware = [] } = options;
+  const { routes, resolvePath, isDraining, sanityCheck, log, middleware = [] } = options;
   const runner = new RouteRunner(options);
   const reviewRouter = new Router<DefaultState, HttpContext>({ sensitive: true, strict: true });
-  const recordIds = new WeakMap<IncomingMessage, string>();
-  const findRecordedRoute = (ctx: HttpContext): Route | undefined => {
-    const id = recordIds.get(ctx.req);
-    return id === undefined ? undefined : getRecordedRoute?.(ctx.path, id);
-  };
-  for (const [path, route] of routes) {
-    // No record has a conversion, and its path needs no client certificate.
-    const isConversion = route.kind === "conversion";
-    reviewRouter.all(path, (ctx) => runner.run(ctx, isConversion ? route : (findRecordedRoute(ctx) ?? route)));
-  }
+  const resolvedPaths = new WeakMap<IncomingMessage, ResolvedPath>();
+  const findResolvedRoute = (ctx: HttpContext) => resolvedPaths.get(ctx.req)?.findRoute?.(ctx.path);
+  for (const [path, route] of routes) reviewRouter.all(path, (ctx) => runner.run(ctx, findResolvedRoute(ctx) ?? route));
   const koaMiddleware = reviewRouter.routes() as HttpHandler["koaMiddleware"];
   const probeRouter = createProbeRouter(options);
   const logUnknownPath = createThrottledErrorLog(log, "warn");
@@ -76,7 +74,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   for (const handler of middleware) app.use(handler as Middleware);
   app.use(koaMiddleware);
   app.use((ctx, next) => {
-    const route = findRecordedRoute(ctx) ?? findFallback?.(ctx.path);
+    const route = findResolvedRoute(ctx);
     return route === undefined ? next() : runner.run(ctx, route);
   });
   app.use(async (ctx, next) => {
@@ -102,11 +100,11 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
       const path = getPath(request);
       if (!routes.has(path)) {
         if (next !== undefined) return next();
-        const id = getRecordId(path);
-        if (id !== undefined) {
+        const resolved = resolvePath(path);
+        if (resolved !== undefined) {
           // Change the URL before Koa reads it, so that middleware gets the configured path, which it may compare.
-          request.url = toPlainPath(path) + request.url?.slice(path.length);
-          recordIds.set(request, id);
+          request.url = resolved.path + request.url?.slice(path.length);
+          resolvedPaths.set(request, resolved);
         }
       }
       void handleWithKoa(request, response);

@@ -2,13 +2,10 @@ import type { AddressInfo } from "node:net";
 import type { Logger } from "../diagnostics/logger.ts";
 import { type LazyConnection, shareConnection } from "../features/cluster/open-cluster.ts";
 import { createConversionRoutes } from "../features/conversion/conversion-route.ts";
-import {
-  type ConversionEndpoint,
-  getDefaultConversionPath,
-  toConversionEndpoint,
-} from "../features/conversion/endpoint.ts";
+import { type ConversionEndpoint, toConversionEndpoint } from "../features/conversion/endpoint.ts";
 import { createSecretGuard, guardAroundReview } from "../features/guards/guard-secrets.ts";
 import { createSanityCheck } from "../features/guards/sanity-check.ts";
+import { addDefaultPaths } from "../features/rollout/default-paths.ts";
 import { REACHABILITY_PATH, reachabilityRoute } from "../features/rollout/reachability.ts";
 import { isInSelfTest, limitSelfTestLog } from "../features/rollout/self-test/limit-log.ts";
 import { createLogger } from "../features/telemetry/create-logger.ts";
@@ -20,7 +17,7 @@ import type { Route } from "../http/route-runner.ts";
 import { closeNow } from "../http/shutdown.ts";
 import { isDryRun } from "../k8s/dry-run.ts";
 import type { Reviewer } from "../review/reviewer.ts";
-import { getDefaultPath, type WebhookEndpoint } from "../webhook/endpoint.ts";
+import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
 import { type Pipeline, startPipeline } from "./pipeline.ts";
 import { validateOptions } from "./validate-options.ts";
@@ -141,21 +138,6 @@ function warnAboutSplitWebhooks(endpoints: readonly WebhookEndpoint[], log: Logg
       "these plugins select other API versions than the rest of their webhook, so they're only called at this path; " +
         "register it, or list them in a separate webhook",
     );
-  }
-}
-
-/** Also serves each custom path at the default one, which a registration without a record may still call. */
-function addDefaultPaths(
-  routes: Map<string, Route>,
-  endpoints: readonly WebhookEndpoint[],
-  conversions: readonly ConversionEndpoint[],
-): void {
-  const aliases = [
-    ...endpoints.map((endpoint) => ({ path: endpoint.path, alias: getDefaultPath(endpoint) })),
-    ...conversions.map(({ path, crd }) => ({ path, alias: getDefaultConversionPath(crd) })),
-  ];
-  for (const { path, alias } of aliases) {
-    if (!routes.has(alias)) routes.set(alias, routes.get(path) as Route);
   }
 }
 

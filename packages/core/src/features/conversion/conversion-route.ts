@@ -24,6 +24,9 @@ export function createConversionRoutes(
 function createRoute(converters: readonly Converter[]): Route {
   return {
     kind: "conversion",
+    // API servers have no credentials for conversions (`newWebhookConverterFactory` in apiextensions-apiserver).
+    // That's safe, because a conversion has no side effects and only reads its request.
+    allowsAnonymous: true,
     async handle({ body, values, reserveMemory, ...limits }) {
       const decoded = decodeConversionReview(body.splice(0), values);
       reserveMemory(decoded.memory);

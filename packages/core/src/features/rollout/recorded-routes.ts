@@ -1,9 +1,10 @@
 import { BadRequestError } from "../../diagnostics/errors.ts";
-import { createThrottledErrorLog } from "../../diagnostics/logger.ts";
+import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.ts";
 import { createAdmissionRoute } from "../../http/admission-route.ts";
 import type { Route } from "../../http/route-runner.ts";
-import type { ReviewHandler } from "../../review/reviewer.ts";
-import type { StartedWebhooks } from "../../server/start-webhooks.ts";
+import type { Reviewer, ReviewHandler } from "../../review/reviewer.ts";
+import type { RunningWebhook } from "../../webhook/running-plugin.ts";
+import type { Metrics } from "../telemetry/server-metrics.ts";
 import type { RegistrationRecord } from "./record.ts";
 import type { Registration } from "./registration.ts";
 import { createRemovedWebhookHandlers } from "./removed-webhooks.ts";
@@ -13,6 +14,21 @@ const UNKNOWN_RECORD =
   "this server doesn't know which plugins the webhook was registered for: " +
   "finish the rollout, and check with gatewright status that the webhooks are registered";
 
+/** What a rollout needs from the running server. */
+export interface RunningVersion {
+  readonly log: Logger;
+  readonly metrics: Metrics;
+  readonly reviewers: ReadonlyMap<string, Reviewer>;
+  readonly routes: ReadonlyMap<string, Route>;
+  readonly pipeline: {
+    readonly webhooks: readonly RunningWebhook[];
+    /** Without the layers of a server. */
+    readonly reviewers: ReadonlyMap<string, Reviewer>;
+    listMissingRoles(): string[];
+  };
+  unready(options: { ignoreUnserved: boolean }): Promise<string[]>;
+}
+
 /**
  * Creates a function that returns the route for a path with the ID of a record.
  *
@@ -20,7 +36,7 @@ const UNKNOWN_RECORD =
  * @param getSecret - as for `createRecord`
  */
 export function createRecordedRoutes(
-  { log, metrics, pipeline, reviewers, routes }: StartedWebhooks,
+  { log, metrics, pipeline, reviewers, routes }: RunningVersion,
   getRegistration: () => Registration | undefined,
   getSecret: () => string,
 ): (plainPath: string, id: string) => Route {

@@ -6,6 +6,8 @@ import { Agent, request as sendRequest } from "node:https";
 import { setTimeout as delay } from "node:timers/promises";
 import { formatCause } from "../../../diagnostics/format-cause.ts";
 import type { Logger } from "../../../diagnostics/logger.ts";
+import { createAdmissionRoute } from "../../../http/admission-route.ts";
+import type { Route } from "../../../http/route-runner.ts";
 import type { AdmissionRequest } from "../../../k8s/admission-review.ts";
 import { matchesAnyRule } from "../../../k8s/rule.ts";
 import type { PluginError } from "../../../review/plugin-error.ts";
@@ -49,9 +51,10 @@ export class SelfTest {
     for (const [path, reviewer] of reviewers) this.#addWebhook(secretPrefix + path, reviewer);
   }
 
-  /** Returns the handler for one of the self-test's paths, or undefined for any other path. */
-  findHandler(path: string): ReviewHandler | undefined {
-    return this.#handlers.get(path);
+  /** Returns the route for one of the self-test's paths. They bypass client authentication, so they only exist during an attempt. */
+  findRoute(path: string): Route | undefined {
+    const handler = this.#pendingAttempt && this.#handlers.get(path);
+    return handler && { ...createAdmissionRoute(handler), allowsAnonymous: true };
   }
 
   /**
@@ -111,8 +114,6 @@ export class SelfTest {
     const reasons = [...this.#failedPlugins].map((plugin) => `plugin ${plugin} failed the self-test`);
     if (blockedMs > MAX_BLOCK_MS) reasons.push("a plugin is blocking the event loop");
     if (hasTooLittleMemory()) reasons.push("the container's memory limit is too low");
-    // The self-test never runs again once it has passed, so close the paths that bypass client authentication.
-    if (reasons.length === 0) this.#handlers.clear();
     return reasons;
   }
 
