@@ -41,6 +41,26 @@ export function createThrottledErrorLog(
   };
 }
 
+/**
+ * Returns a logger that passes each line to `write`, and creates its children with `child`.
+ *
+ * @param log - decides which levels are enabled
+ */
+export function interceptLogger(
+  log: Logger,
+  write: (level: Exclude<LogLevel, "silent">, line: unknown[]) => void,
+  child: Logger["child"],
+): Logger {
+  return {
+    debug: (...line: unknown[]) => write("debug", line),
+    info: (...line: unknown[]) => write("info", line),
+    warn: (...line: unknown[]) => write("warn", line),
+    error: (...line: unknown[]) => write("error", line),
+    child,
+    isLevelEnabled: (level) => log.isLevelEnabled?.(level) ?? true,
+  };
+}
+
 const noop = (): void => {};
 
 /** Logger that ignores all log lines. @internal */

@@ -1,4 +1,4 @@
-import type { Logger, LogMethod } from "../diagnostics/logger.ts";
+import { interceptLogger, type Logger } from "../diagnostics/logger.ts";
 import { isRecord } from "../json/values.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { isFromPodTemplate } from "../k8s/pod-template.ts";
@@ -30,21 +30,15 @@ export function describeRequest(request: AdmissionRequest): Record<string, unkno
  * and a line's own `name` replaces the request's: pino would write both, and Elasticsearch rejects duplicate keys.
  */
 export function withRequestFields(log: Logger, fields: Fields): Logger {
-  const createLogMethod =
-    (level: "debug" | "info" | "warn" | "error"): LogMethod =>
-    (...line: unknown[]) => {
+  const logger = interceptLogger(
+    log,
+    (level, line) => {
       if (log.isLevelEnabled?.(level) === false) return;
       const child = log.child(omitOverridden(fields, line[0]));
       Reflect.apply(child[level], child, line);
-    };
-  const logger: Logger = {
-    debug: createLogMethod("debug"),
-    info: createLogMethod("info"),
-    warn: createLogMethod("warn"),
-    error: createLogMethod("error"),
-    child: (own) => withRequestFields(log.child(own), omitOverridden(fields, own)),
-    isLevelEnabled: (level) => log.isLevelEnabled?.(level) ?? true,
-  };
+    },
+    (own) => withRequestFields(log.child(own), omitOverridden(fields, own)),
+  );
   // Inherit the logger's other members, for libraries that expect a pino logger.
   return Object.setPrototypeOf(logger, log) as Logger;
 }

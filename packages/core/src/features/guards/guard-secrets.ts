@@ -1,6 +1,6 @@
 /** Keeps the values of Secrets out of a server's errors. The tester and offline reviews show full errors. */
 
-import type { Logger } from "../../diagnostics/logger.ts";
+import { interceptLogger, type Logger } from "../../diagnostics/logger.ts";
 import { mapErrors } from "../../diagnostics/map-errors.ts";
 import { redactError } from "../../diagnostics/redact-error.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
@@ -70,18 +70,9 @@ function isForSecret({ resource }: AdmissionRequest): boolean {
 /** Returns a logger that redacts errors while `isActive` returns true. */
 function redactLoggedErrors(log: Logger, isActive: () => boolean): Logger {
   const redact = (argument: unknown): unknown => (isActive() ? mapErrors(argument, redactError) : argument);
-  const createLogMethod =
-    (level: "debug" | "info" | "warn" | "error"): Logger["info"] =>
-    (...line: unknown[]) =>
-      void Reflect.apply(log[level], log, line.map(redact));
-  const redacting: Logger = {
-    debug: createLogMethod("debug"),
-    info: createLogMethod("info"),
-    warn: createLogMethod("warn"),
-    error: createLogMethod("error"),
-    child: (fields) => redactLoggedErrors(log.child(redact(fields) as object), isActive),
-    isLevelEnabled: (level) => log.isLevelEnabled?.(level) ?? true,
-  };
-  // Inherit the logger's other members, for libraries that expect a pino logger.
-  return Object.setPrototypeOf(redacting, log) as Logger;
+  return interceptLogger(
+    log,
+    (level, line) => Reflect.apply(log[level], log, line.map(redact)),
+    (fields) => redactLoggedErrors(log.child(redact(fields) as object), isActive),
+  );
 }
