@@ -6,7 +6,7 @@ export type { IntegerDigits } from "../json/exact-integers.ts";
 export { toFrozenData } from "../json/freeze.ts";
 export { type ReadMethod, wrapReads } from "../plugin/wrap-reads.ts";
 export { callMutatingWebhooks, type MutatingSteps } from "../review/admission-order.ts";
-export { formatDenial } from "../review/handler-context.ts";
+export { formatDenial } from "../review/findings.ts";
 export { ALLOWED } from "../review/outcome.ts";
 export type { AroundHandler, HandlerObserver, HandlerScheduler } from "../review/review-scope.ts";
 export {

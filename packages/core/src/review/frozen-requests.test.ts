@@ -55,7 +55,12 @@ for (const enforcement of ["enforce", "warn", "audit"] as const) {
           get: () => visits++,
         });
         const plugins = Array.from({ length: 10 }, (_, index) => plugin(`p${index}`, { mutate() {}, validate() {} }));
-        await reviewWith(phase, { enforcement, plugins }, { operation: "UPDATE", oldObject }, { isFromHttp: true });
+        await reviewWith(
+          phase,
+          { enforcement, plugins },
+          { operation: "UPDATE", oldObject },
+          { http: { headers: {}, reserveCopy: () => true } },
+        );
         expect(visits).to.equal(1);
       });
     }

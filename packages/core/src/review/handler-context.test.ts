@@ -5,7 +5,8 @@ import { podRequest } from "../../test/reviews.ts";
 import { GatewrightError } from "../diagnostics/errors.ts";
 import type { LoadedHook } from "../webhook/loaded-plugin.ts";
 import type { RunningPlugin } from "../webhook/running-plugin.ts";
-import { createContext, formatDenial } from "./handler-context.ts";
+import { formatDenial } from "./findings.ts";
+import { createContext } from "./handler-context.ts";
 
 const hook = { sideEffects: "None" } as LoadedHook;
 

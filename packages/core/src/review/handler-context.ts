@@ -1,10 +1,11 @@
 import { GatewrightError } from "../diagnostics/errors.ts";
 import type { AdmissionRequest, UserInfo } from "../k8s/admission-review.ts";
 import { reviewAccess, toAccessReviewSpec } from "../plugin/access-review.ts";
-import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
+import type { ReviewContext } from "../plugin/define-plugin.ts";
 import { detach } from "../plugin/watchdog-types.ts";
 import type { LoadedHook } from "../webhook/loaded-plugin.ts";
 import type { RunningPlugin } from "../webhook/running-plugin.ts";
+import { addDenial, addWarning, type Denial, findDenialIssue, setAnnotation } from "./findings.ts";
 import { describeRequest, withRequestFields } from "./request-log.ts";
 import type { ReviewScope } from "./review-scope.ts";
 
@@ -13,23 +14,6 @@ import type { ReviewScope } from "./review-scope.ts";
  * (apiserver/pkg/audit/context.go, apimachinery/pkg/util/validation/validation.go).
  */
 const ANNOTATION_KEY = /^[A-Za-z0-9](?:[A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
-
-/** Maximum number of denials, of warnings and of audit annotations that one plugin can add in a review. */
-const MAX_RESULTS = 100;
-
-/** Stands for all denials or warnings beyond `MAX_RESULTS`. */
-const OVERFLOW_MESSAGE = "and more";
-
-/** Maximum length of the text in a plugin's denial, warning or audit annotation, in characters. */
-const MAX_MESSAGE_LENGTH = 4_096;
-
-/** Largest value that Kubernetes accepts for `retryAfterSeconds`, which is a 32-bit integer. */
-const MAX_INT32 = 2 ** 31 - 1;
-
-/** The message and details passed to one `deny` call. */
-export interface Denial extends DenialDetails {
-  message: string;
-}
 
 /** The `ReviewContext` for one call of a handler, with what the handler reported and the means to end the call. */
 export interface HandlerContext {
@@ -119,8 +103,7 @@ export function createContext(
     warn(message) {
       if (!acceptFinding("warn")) return;
       assertArgument(typeof message === "string", "warn() needs a string");
-      if (warnings.length < MAX_RESULTS) warnings.push(shorten(message));
-      else if (warnings.length === MAX_RESULTS) warnings.push(OVERFLOW_MESSAGE);
+      addWarning(warnings, message);
     },
     audit(key, value) {
       if (!acceptFinding("audit")) return;
@@ -130,7 +113,7 @@ export function createContext(
           "both ends (the API server adds the webhook's name)",
       );
       assertArgument(typeof value === "string", `audit value of "${key}" must be a string`);
-      if (annotations.has(key) || annotations.size < MAX_RESULTS) annotations.set(key, shorten(value));
+      setAnnotation(annotations, key, value);
     },
   };
   return {
@@ -170,68 +153,4 @@ function checkAccess(
   }
   const options = { signal, plugin: plugin.name };
   return detach(plugin, async () => reviewAccess(await connect(), spec, options));
-}
-
-/** Records a denial. All denials beyond `MAX_RESULTS` are represented by a single placeholder. */
-function addDenial(denials: Denial[], message: string, { field, ...details }: DenialDetails = {}): void {
-  if (denials.length < MAX_RESULTS) {
-    denials.push({ ...details, message: shorten(message), ...(field && { field: shorten(field) }) });
-  } else if (denials.length === MAX_RESULTS) {
-    // Keep the reason, because a response is only `Invalid` if all of its denials are.
-    denials.push({ message: OVERFLOW_MESSAGE, ...(details.reason && { reason: details.reason }) });
-  }
-}
-
-/**
- * Returns the text of a denial for the user: first the denied field, then the message. The field is left out if the
- * message already names it. The server's response and the CLI both show this text, so change the wording only here.
- * @internal
- */
-export function formatDenial({ message, field }: Pick<Denial, "message" | "field">): string {
-  return field === undefined || mentionsField(message, field) ? message : `${field}: ${message}`;
-}
-
-/** Returns whether a message has the whole path of a field. A single word, such as `spec`, counts only at the start. */
-function mentionsField(message: string, field: string): boolean {
-  const isWord = /^\w+$/.test(field);
-  const parts = message.split(field);
-  // Each occurrence of the field lies between two parts. For a single word, look only at the first occurrence.
-  return parts.slice(1, isWord ? 2 : undefined).some((after, index) => {
-    const before = parts[index] ?? "";
-    const startsAtBoundary = isWord ? before === "" : !/[\w.-]$/.test(before);
-    const endsAtBoundary = !/^[\w-]/.test(after);
-    return startsAtBoundary && endsAtBoundary;
-  });
-}
-
-function shorten(message: string): string {
-  return message.length > MAX_MESSAGE_LENGTH ? `${message.slice(0, MAX_MESSAGE_LENGTH - 1)}…` : message;
-}
-
-/**
- * Returns what is wrong with the details of a denial. kube-apiserver applies `failurePolicy` to a response that it
- * cannot decode, so invalid values must not be sent.
- */
-function findDenialIssue(details: DenialDetails | null): string | undefined {
-  if (typeof details !== "object" || details === null) {
-    return "the details of a denial must be { field, reason, code, retryAfterSeconds }";
-  }
-  for (const name of ["field", "reason"] as const) {
-    const { [name]: text } = details;
-    if (text !== undefined && typeof text !== "string") {
-      return `${name} of a denial must be a string, not ${typeof text}`;
-    }
-  }
-  const { code = 403, retryAfterSeconds = 0 } = details;
-  if (!isIntegerBetween(code, 400, 599)) {
-    return `the code of a denial must be from 400 to 599, not ${code}`;
-  }
-  if (!isIntegerBetween(retryAfterSeconds, 0, MAX_INT32)) {
-    return `retryAfterSeconds of a denial must be a whole number of seconds, not ${retryAfterSeconds}`;
-  }
-  return undefined;
-}
-
-function isIntegerBetween(value: number, min: number, max: number): boolean {
-  return Number.isInteger(value) && value >= min && value <= max;
 }

@@ -1,7 +1,7 @@
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import { isApplied } from "./enforcement.ts";
-import type { Denial } from "./handler-context.ts";
+import type { Denial } from "./findings.ts";
 import type { PluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
 import { reportUnenforced, type UnenforcedResult } from "./unenforced.ts";

@@ -1,6 +1,6 @@
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { MatchedPlugin } from "../webhook/running-plugin.ts";
-import type { Denial } from "./handler-context.ts";
+import type { Denial } from "./findings.ts";
 import type { PluginError } from "./plugin-error.ts";
 
 /** What one plugin's handler reported, before its enforcement mode is applied. */

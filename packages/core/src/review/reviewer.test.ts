@@ -23,7 +23,12 @@ describe("Reviewer.review(request, options)", () => {
   it("freezes all of a request from HTTP", async () => {
     const [object, oldObject] = [{ spec: { containers: [{}] } }, { spec: { containers: [{}] } }];
     const options = { dryRun: [] };
-    await reviewWith("validate", [denying("a")], { object, oldObject, options }, { isFromHttp: true });
+    await reviewWith(
+      "validate",
+      [denying("a")],
+      { object, oldObject, options },
+      { http: { headers: {}, reserveCopy: () => true } },
+    );
     expect([object.spec.containers[0], oldObject.spec.containers[0], options.dryRun].every(Object.isFrozen)).to.equal(
       true,
     );

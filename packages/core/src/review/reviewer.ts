@@ -35,20 +35,18 @@ export interface ReviewOptions {
    */
   tooComplex?: string | undefined;
   /**
-   * Whether the request was just decoded from HTTP, so that the caller has no other use for it. Such a request is
-   * frozen in place, and starts in the current turn of the event loop. Any other is copied first, and may wait for a
-   * new turn.
-   * @default false
+   * Set if the request was just decoded from HTTP, so that the caller has no other use for it. Such a request is frozen
+   * in place, and starts in the current turn of the event loop. Any other is copied first, and may wait for a new turn.
    */
-  isFromHttp?: boolean;
-  /** Whether the request is as `JSON.parse` has left it, without cycles or class instances. @default isFromHttp */
+  http?: {
+    readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+    /** Reserves memory for one more copy of the object, or returns false. */
+    reserveCopy(): boolean;
+  };
+  /** Whether the request is as `JSON.parse` has left it, without cycles or class instances. @default true with `http` */
   isJson?: boolean;
-  /** The HTTP headers, for `aroundReview`. @default none */
-  headers?: Readonly<Record<string, string | string[] | undefined>>;
   /** Set by the watchdog's layer. @default every handler starts right away */
   scheduler?: HandlerScheduler;
-  /** Reserves memory for one more copy of the object, or returns false. @default there is always enough */
-  reserveCopy?: () => boolean;
   /** Set for a call that another version has registered. @default the webhook's own plugins */
   selection?: PluginSelection;
 }
@@ -160,15 +158,14 @@ function createReviewer(
       digits,
       tooComplex,
       scheduler,
-      reserveCopy,
-      isFromHttp = false,
-      isJson = isFromHttp,
+      http,
+      isJson = http !== undefined,
       selection = ownSelection,
     } = options;
     const { reviewTemplate } = selection;
     const deadline = performance.now() + timeoutMs;
-    const scope: ReviewScope = { deadline, observer, scheduler, digits, reserveCopy, isJson };
-    const request = isFromHttp ? received : copyRequest(received);
+    const scope: ReviewScope = { deadline, observer, scheduler, digits, reserveCopy: http?.reserveCopy, isJson };
+    const request = http ? received : copyRequest(received);
 
     let matched = selection.match(request);
     // A mirror Pod is already running. Only audit it, because a patch or a denial would just hide it from the API.

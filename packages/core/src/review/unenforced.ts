@@ -1,5 +1,5 @@
 import { describePatch } from "../json/json-patch.ts";
-import { formatDenial } from "./handler-context.ts";
+import { formatDenial } from "./findings.ts";
 import type { PluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./plugin-result.ts";
 

@@ -1,8 +1,8 @@
 /** The layers between a webhook's route and its plugins. `docs/architecture.md` describes the whole request path. */
 
-import { createThrottledErrorLog, type Logger } from "../diagnostics/logger.ts";
+import type { Logger } from "../diagnostics/logger.ts";
 import { recordDenials } from "../features/cluster/denial-events.ts";
-import { revertPollution } from "../features/guards/built-ins.ts";
+import { revertPollutionFirst } from "../features/guards/built-ins.ts";
 import { denyReplicaSetLoops } from "../features/guards/replica-set-loops.ts";
 import { withWatchdog } from "../features/guards/watch-review.ts";
 import { withMetricsAndLog } from "../features/telemetry/metrics-and-log.ts";
@@ -48,15 +48,6 @@ function callAroundReview(aroundReview: AroundReview): Layer {
   return (next, endpoint) => (request, options) => {
     // The user's function can add anything to the request.
     const review = () => next(request, { ...options, isJson: false });
-    return aroundReview({ endpoint, request, headers: options?.headers ?? {} }, review);
-  };
-}
-
-/** Protects a review from a plugin that has polluted a prototype in a timer or a callback. */
-function revertPollutionFirst(log: Logger): Layer {
-  const logError = createThrottledErrorLog(log);
-  return (next) => (request, options) => {
-    revertPollution(logError);
-    return next(request, options);
+    return aroundReview({ endpoint, request, headers: options?.http?.headers ?? {} }, review);
   };
 }

@@ -1,3 +1,6 @@
+import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.ts";
+import type { ReviewHandler } from "../../review/reviewer.ts";
+
 type Members = Record<string, unknown>;
 
 interface BuiltInMethod {
@@ -68,4 +71,13 @@ export function revertPollution(logError: (fields: object, message: string) => v
     "reverted prototype pollution; don't assign to keys that come from a request, such as constructor or __proto__",
   );
   return true;
+}
+
+/** Creates the layer that protects a review from a plugin that has polluted a prototype in a timer or a callback. */
+export function revertPollutionFirst(log: Logger): (next: ReviewHandler) => ReviewHandler {
+  const logError = createThrottledErrorLog(log);
+  return (next) => (request, options) => {
+    revertPollution(logError);
+    return next(request, options);
+  };
 }

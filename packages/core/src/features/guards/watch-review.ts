@@ -10,7 +10,7 @@ import { isolate, runInThisTurn } from "./isolate.ts";
 export function withWatchdog(next: ReviewHandler): ReviewHandler {
   return (request, options = {}) => {
     // Every HTTP request already has a turn of the event loop to itself.
-    const run = options.isFromHttp ? runInThisTurn : isolate;
+    const run = options.http ? runInThisTurn : isolate;
     const outcome = run((fail) => next(request, { scheduler: new WatchedScheduler(fail), ...options }));
     return outcome.catch(toTerminatedOutcome);
   };
