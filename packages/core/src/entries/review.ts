@@ -6,9 +6,9 @@ export type { IntegerDigits } from "../json/exact-integers.ts";
 export { toFrozenData } from "../json/freeze.ts";
 export { type ReadMethod, wrapReads } from "../plugin/wrap-reads.ts";
 export { callMutatingWebhooks, type MutatingSteps } from "../review/admission-order.ts";
-export { formatDenial } from "../review/findings.ts";
+export { formatDenial } from "../review/handler/findings.ts";
+export type { AroundHandler, HandlerObserver, HandlerScheduler } from "../review/handler/review-scope.ts";
 export { ALLOWED } from "../review/outcome.ts";
-export type { AroundHandler, HandlerObserver, HandlerScheduler } from "../review/review-scope.ts";
 export {
   type AroundReview,
   createReviewers,

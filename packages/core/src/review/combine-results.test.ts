@@ -3,9 +3,9 @@ import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { RunningPlugin } from "../webhook/running-plugin.ts";
+import type { PluginError } from "./handler/plugin-error.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
 import { combineResults } from "./outcome.ts";
-import type { PluginError } from "./plugin-error.ts";
-import type { PluginResult } from "./plugin-result.ts";
 
 type Enforcement = RunningPlugin["enforcement"];
 

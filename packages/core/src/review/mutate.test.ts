@@ -15,8 +15,8 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import type { PluginEntry } from "../webhook/options.ts";
 import { isApplied } from "./enforcement.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
 import { mutate } from "./mutate.ts";
-import type { PluginResult } from "./plugin-result.ts";
 
 interface Mutation {
   request: AdmissionRequest;

@@ -5,10 +5,10 @@ import { createPatch } from "../json/json-patch.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { MatchedPlugin } from "../webhook/running-plugin.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
-import { toPluginError } from "./plugin-error.ts";
-import type { PluginResult } from "./plugin-result.ts";
-import type { ReviewScope } from "./review-scope.ts";
-import { runHandler } from "./run-handler.ts";
+import { toPluginError } from "./handler/plugin-error.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
+import type { ReviewScope } from "./handler/review-scope.ts";
+import { runHandler } from "./handler/run-handler.ts";
 
 /**
  * Runs the `mutate` hooks of the plugins, and returns the results in plugin order. Applied hooks (see `enforcement.ts`)

@@ -1,9 +1,9 @@
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import { isApplied } from "./enforcement.ts";
-import type { Denial } from "./findings.ts";
-import type { PluginError } from "./plugin-error.ts";
-import type { PluginResult } from "./plugin-result.ts";
+import type { Denial } from "./handler/findings.ts";
+import type { PluginError } from "./handler/plugin-error.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
 import { reportUnenforced, type UnenforcedResult } from "./unenforced.ts";
 
 /**

@@ -6,9 +6,9 @@ import type { MatchedPlugin, RunningWebhook } from "../webhook/running-plugin.ts
 import { mutatesNewPods, needsLabels, willReceivePods } from "../webhook/template-mutators.ts";
 import { callMutatingWebhooks } from "./admission-order.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
+import type { ReviewScope } from "./handler/review-scope.ts";
 import { freezeExceptObject, runMutator } from "./mutate.ts";
-import type { PluginResult } from "./plugin-result.ts";
-import type { ReviewScope } from "./review-scope.ts";
 import { validate } from "./validate.ts";
 
 const NAMESPACE_TIMEOUT_MS = 2_000;

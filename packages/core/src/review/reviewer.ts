@@ -8,12 +8,12 @@ import { type Phase, toEndpoint, type WebhookEndpoint } from "../webhook/endpoin
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
 import type { MatchedPlugin, RunningWebhook } from "../webhook/running-plugin.ts";
 import { splitPhaseByHooks } from "../webhook/separate-versions.ts";
-import { findVersionMismatches } from "../webhook/version-mismatch.ts";
+import type { HandlerObserver, HandlerScheduler, ReviewScope } from "./handler/review-scope.ts";
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
 import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
-import type { HandlerObserver, HandlerScheduler, ReviewScope } from "./review-scope.ts";
 import { validate } from "./validate.ts";
+import { findVersionMismatches } from "./version-mismatch.ts";
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 

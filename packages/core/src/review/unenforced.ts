@@ -1,7 +1,7 @@
 import { describePatch } from "../json/json-patch.ts";
-import { formatDenial } from "./findings.ts";
-import type { PluginError } from "./plugin-error.ts";
-import type { PluginResult } from "./plugin-result.ts";
+import { formatDenial } from "./handler/findings.ts";
+import type { PluginError } from "./handler/plugin-error.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
 
 /** A denial, mutation, warning or error from a plugin in `warn` or `audit` mode. It doesn't affect the request. */
 export interface UnenforcedResult {

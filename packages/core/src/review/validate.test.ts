@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordingObserver, type Handler, loadPlugins, plugin, podRequest } from "../../test/reviews.ts";
 import { createLatch } from "../../test/servers.ts";
-import type { PluginResult } from "./plugin-result.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
 import { validate } from "./validate.ts";
 
 async function run(handlers: Record<string, Handler>): Promise<readonly PluginResult[]> {

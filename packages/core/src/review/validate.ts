@@ -3,10 +3,10 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesAnyRule } from "../k8s/rule.ts";
 import type { MatchedPlugin } from "../webhook/running-plugin.ts";
 import { isApplied, splitByAlwaysApply } from "./enforcement.ts";
+import type { PluginResult } from "./handler/plugin-result.ts";
+import type { ReviewScope } from "./handler/review-scope.ts";
+import { runHandler } from "./handler/run-handler.ts";
 import { dryRunMutator } from "./mutate.ts";
-import type { PluginResult } from "./plugin-result.ts";
-import type { ReviewScope } from "./review-scope.ts";
-import { runHandler } from "./run-handler.ts";
 
 /**
  * Runs the `validate` hooks of all plugins in parallel. The function waits for all hooks, so that the user sees every

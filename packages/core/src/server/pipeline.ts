@@ -10,7 +10,7 @@ import { startControllers } from "../features/reconcile/manager.ts";
 import { checkReconcileOptIn } from "../features/reconcile/opt-in.ts";
 import { addExceptionMetrics } from "../features/telemetry/exception-metrics.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import type { HandlerObserver } from "../review/review-scope.ts";
+import type { HandlerObserver } from "../review/handler/review-scope.ts";
 import { createReviewers, type Reviewer } from "../review/reviewer.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";

@@ -1,5 +1,5 @@
 import type { DeclaredRead } from "../../plugin/cluster.ts";
-import type { HandlerObserver } from "../../review/review-scope.ts";
+import type { HandlerObserver } from "../../review/handler/review-scope.ts";
 import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
 import type { GuardedPlugin, SecretGuard } from "../../webhook/running-plugin.ts";
 import { createCodeRunner } from "./code-runner.ts";

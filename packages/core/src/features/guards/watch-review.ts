@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { type OnTerminated, type Sender, TerminatedError, type WatchedCall } from "../../plugin/watchdog-types.ts";
+import type { HandlerScheduler } from "../../review/handler/review-scope.ts";
 import { ALLOWED, type Outcome } from "../../review/outcome.ts";
-import type { HandlerScheduler } from "../../review/review-scope.ts";
 import type { ReviewHandler } from "../../review/reviewer.ts";
 import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import { isolate, runInThisTurn } from "./isolate.ts";

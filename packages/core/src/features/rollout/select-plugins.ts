@@ -10,8 +10,8 @@
  * `select-plugins.test.ts` checks these rules in a model of random rollouts.
  */
 import { matchesRule } from "../../k8s/rule.ts";
+import { matchesInAnyVersion } from "../../review/version-mismatch.ts";
 import type { Phase } from "../../webhook/endpoint.ts";
-import { matchesInAnyVersion } from "../../webhook/version-mismatch.ts";
 import {
   findPredecessors,
   hasSameRules,

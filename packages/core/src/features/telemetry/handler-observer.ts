@@ -1,9 +1,9 @@
 import type { ErrorCode } from "../../diagnostics/errors.ts";
 import { formatCause } from "../../diagnostics/format-cause.ts";
 import { createThrottledErrorLog, type Logger } from "../../diagnostics/logger.ts";
-import { toPluginError } from "../../review/plugin-error.ts";
-import { describeRequest } from "../../review/request-log.ts";
-import type { HandlerObserver } from "../../review/review-scope.ts";
+import { toPluginError } from "../../review/handler/plugin-error.ts";
+import { describeRequest } from "../../review/handler/request-log.ts";
+import type { HandlerObserver } from "../../review/handler/review-scope.ts";
 import type { PluginIdentity } from "../../webhook/running-plugin.ts";
 import type { Metrics } from "./server-metrics.ts";
 

@@ -2,9 +2,9 @@ import { formatCause } from "../../diagnostics/format-cause.ts";
 import type { Logger } from "../../diagnostics/logger.ts";
 import { describePatch } from "../../json/json-patch.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
+import type { PluginError } from "../../review/handler/plugin-error.ts";
+import { describeRequest, truncate } from "../../review/handler/request-log.ts";
 import type { Outcome } from "../../review/outcome.ts";
-import type { PluginError } from "../../review/plugin-error.ts";
-import { describeRequest, truncate } from "../../review/request-log.ts";
 
 /** Logs the result of a review in one line. A change is logged with its paths, because its values can be secret. */
 export function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, milliseconds: number): void {

@@ -7,7 +7,7 @@ import type {
   StatusCause,
 } from "../../k8s/admission-review.ts";
 import { formatWorkload } from "../../k8s/workload.ts";
-import { formatDenial } from "../findings.ts";
+import { formatDenial } from "../handler/findings.ts";
 import type { Outcome, PluginDenial } from "../outcome.ts";
 import { truncateWarnings } from "./warnings.ts";
 

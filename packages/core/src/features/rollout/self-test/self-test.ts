@@ -10,7 +10,7 @@ import { createAdmissionRoute } from "../../../http/admission-route.ts";
 import type { Route } from "../../../http/route-runner.ts";
 import type { AdmissionRequest } from "../../../k8s/admission-review.ts";
 import { matchesAnyRule } from "../../../k8s/rule.ts";
-import type { PluginError } from "../../../review/plugin-error.ts";
+import type { PluginError } from "../../../review/handler/plugin-error.ts";
 import type { Reviewer, ReviewHandler } from "../../../review/reviewer.ts";
 import { OutageError } from "../../cluster/cache/outage.ts";
 import { selfTestLogKeys } from "./limit-log.ts";

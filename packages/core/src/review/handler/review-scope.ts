@@ -1,9 +1,9 @@
-import type { IntegerDigits } from "../json/exact-integers.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import type { ReviewContext } from "../plugin/define-plugin.ts";
-import type { Sender, WatchedCall } from "../plugin/watchdog-types.ts";
-import type { Phase } from "../webhook/endpoint.ts";
-import type { PluginIdentity, RunningPlugin } from "../webhook/running-plugin.ts";
+import type { IntegerDigits } from "../../json/exact-integers.ts";
+import type { AdmissionRequest } from "../../k8s/admission-review.ts";
+import type { ReviewContext } from "../../plugin/define-plugin.ts";
+import type { Sender, WatchedCall } from "../../plugin/watchdog-types.ts";
+import type { Phase } from "../../webhook/endpoint.ts";
+import type { PluginIdentity, RunningPlugin } from "../../webhook/running-plugin.ts";
 
 /** What all handlers of one review share. */
 export interface ReviewScope {

@@ -6,7 +6,7 @@ import { useServers, WEBHOOK } from "../../test/servers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import type { ServerOptions } from "../server/options.ts";
-import type { WebhookOptions } from "./options.ts";
+import type { WebhookOptions } from "../webhook/options.ts";
 
 const on = { "example.com/v2/widgets": ["CREATE"], "v1/events": ["CREATE"] } as const;
 const validator = definePlugin({ name: "validator", validate: { on, handle() {} } })();

@@ -1,8 +1,8 @@
-import { interceptLogger, type Logger } from "../diagnostics/logger.ts";
-import { isRecord } from "../json/values.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { isFromPodTemplate } from "../k8s/pod-template.ts";
-import { formatWorkload } from "../k8s/workload.ts";
+import { interceptLogger, type Logger } from "../../diagnostics/logger.ts";
+import { isRecord } from "../../json/values.ts";
+import type { AdmissionRequest } from "../../k8s/admission-review.ts";
+import { isFromPodTemplate } from "../../k8s/pod-template.ts";
+import { formatWorkload } from "../../k8s/workload.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

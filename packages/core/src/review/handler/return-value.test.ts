@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { podRequest } from "../../test/reviews.ts";
+import { podRequest } from "../../../test/reviews.ts";
 import { findReturnIssue } from "./return-value.ts";
 
 describe("findReturnIssue(returned, request, phase)", () => {

@@ -1,5 +1,5 @@
-import type { PatchOperation } from "../json/json-patch.ts";
-import type { MatchedPlugin } from "../webhook/running-plugin.ts";
+import type { PatchOperation } from "../../json/json-patch.ts";
+import type { MatchedPlugin } from "../../webhook/running-plugin.ts";
 import type { Denial } from "./findings.ts";
 import type { PluginError } from "./plugin-error.ts";
 

@@ -1,10 +1,10 @@
-import { GatewrightError } from "../diagnostics/errors.ts";
-import type { AdmissionRequest, UserInfo } from "../k8s/admission-review.ts";
-import { reviewAccess, toAccessReviewSpec } from "../plugin/access-review.ts";
-import type { ReviewContext } from "../plugin/define-plugin.ts";
-import { detach } from "../plugin/watchdog-types.ts";
-import type { LoadedHook } from "../webhook/loaded-plugin.ts";
-import type { RunningPlugin } from "../webhook/running-plugin.ts";
+import { GatewrightError } from "../../diagnostics/errors.ts";
+import type { AdmissionRequest, UserInfo } from "../../k8s/admission-review.ts";
+import { reviewAccess, toAccessReviewSpec } from "../../plugin/access-review.ts";
+import type { ReviewContext } from "../../plugin/define-plugin.ts";
+import { detach } from "../../plugin/watchdog-types.ts";
+import type { LoadedHook } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import { addDenial, addWarning, type Denial, findDenialIssue, setAnnotation } from "./findings.ts";
 import { describeRequest, withRequestFields } from "./request-log.ts";
 import type { ReviewScope } from "./review-scope.ts";

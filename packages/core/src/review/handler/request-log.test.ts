@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import pino from "pino";
-import { createRecordingLogger } from "../../test/log-recorder.ts";
-import { createWorkloadRequest, type Handler, plugin, podRequest } from "../../test/reviews.ts";
-import { isFromPodTemplate } from "../k8s/pod-template.ts";
-import { createPipeline } from "../server/pipeline.ts";
+import { createRecordingLogger } from "../../../test/log-recorder.ts";
+import { createWorkloadRequest, type Handler, plugin, podRequest } from "../../../test/reviews.ts";
+import { isFromPodTemplate } from "../../k8s/pod-template.ts";
+import { createPipeline } from "../../server/pipeline.ts";
 import { withRequestFields } from "./request-log.ts";
 
 describe("withRequestFields(log, fields)", () => {

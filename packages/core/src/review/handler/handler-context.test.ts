@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { createRecordingLogger } from "../../test/log-recorder.ts";
-import { podRequest } from "../../test/reviews.ts";
-import { GatewrightError } from "../diagnostics/errors.ts";
-import type { LoadedHook } from "../webhook/loaded-plugin.ts";
-import type { RunningPlugin } from "../webhook/running-plugin.ts";
+import { createRecordingLogger } from "../../../test/log-recorder.ts";
+import { podRequest } from "../../../test/reviews.ts";
+import { GatewrightError } from "../../diagnostics/errors.ts";
+import type { LoadedHook } from "../../webhook/loaded-plugin.ts";
+import type { RunningPlugin } from "../../webhook/running-plugin.ts";
 import { formatDenial } from "./findings.ts";
 import { createContext } from "./handler-context.ts";
 

@@ -1,8 +1,8 @@
-import { type ErrorCode, GatewrightError } from "../diagnostics/errors.ts";
-import { withSafeMessage } from "../diagnostics/redact-error.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import type { Phase } from "../webhook/endpoint.ts";
-import { type PluginIdentity, toLoggableError } from "../webhook/running-plugin.ts";
+import { type ErrorCode, GatewrightError } from "../../diagnostics/errors.ts";
+import { withSafeMessage } from "../../diagnostics/redact-error.ts";
+import type { AdmissionRequest } from "../../k8s/admission-review.ts";
+import type { Phase } from "../../webhook/endpoint.ts";
+import { type PluginIdentity, toLoggableError } from "../../webhook/running-plugin.ts";
 
 /**
  * A plugin failure during a review. If no plugin denies the request, the webhook's `failurePolicy` decides whether the

@@ -1,5 +1,5 @@
 /** What a handler reports: denials, warnings and audit annotations, with their limits. */
-import type { DenialDetails } from "../plugin/define-plugin.ts";
+import type { DenialDetails } from "../../plugin/define-plugin.ts";
 
 /** Maximum number of denials, of warnings and of audit annotations that one plugin can add in a review. */
 const MAX_RESULTS = 100;

@@ -1,6 +1,6 @@
-import { isRecord } from "../json/values.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import type { Phase } from "../webhook/endpoint.ts";
+import { isRecord } from "../../json/values.ts";
+import type { AdmissionRequest } from "../../k8s/admission-review.ts";
+import type { Phase } from "../../webhook/endpoint.ts";
 
 /**
  * Returns an error message if a handler tried to allow, deny or change a request by its return value, such as `false`.

@@ -2,10 +2,10 @@ import { GatewrightError } from "../diagnostics/errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { toApiVersion } from "../k8s/resource.ts";
 import { getAttributes, matchesRule, type RequestAttributes, type Rule } from "../k8s/rule.ts";
-import type { Phase } from "./endpoint.ts";
-import type { LoadedHook } from "./loaded-plugin.ts";
-import { hasObjectLabel } from "./object-label.ts";
-import type { RunningPlugin } from "./running-plugin.ts";
+import type { Phase } from "../webhook/endpoint.ts";
+import type { LoadedHook } from "../webhook/loaded-plugin.ts";
+import { hasObjectLabel } from "../webhook/object-label.ts";
+import type { RunningPlugin } from "../webhook/running-plugin.ts";
 
 /** Events are the only resource that the API server serves in two API groups. */
 const EVENT_GROUPS = ["", "events.k8s.io"];
