@@ -3,7 +3,6 @@
 export { isError } from "../diagnostics/errors.ts";
 export { describeError, formatCause } from "../diagnostics/format-cause.ts";
 export { silentLogger } from "../diagnostics/logger.ts";
-export { mapErrors } from "../diagnostics/map-errors.ts";
 export { assertSupportedNode } from "../diagnostics/node-version.ts";
 export { createRepeatFilter, type RepeatFilter } from "../diagnostics/repeat-filter.ts";
 export { shellQuote } from "../diagnostics/shell-quote.ts";
@@ -11,3 +10,4 @@ export { onPluginCode, type PluginCodeListener, watchPluginCode } from "../diagn
 export { currentCode, type PluginCode } from "../features/guards/current-plugin.ts";
 export { handleUncaughtErrors } from "../features/guards/uncaught-errors.ts";
 export { createLogger } from "../features/telemetry/create-logger.ts";
+export { mapErrors } from "../features/telemetry/map-errors.ts";

@@ -1,13 +1,13 @@
 /** Keeps the values of Secrets out of a server's errors. The tester and offline reviews show full errors. */
 
 import { interceptLogger, type Logger } from "../../diagnostics/logger.ts";
-import { mapErrors } from "../../diagnostics/map-errors.ts";
 import { redactError } from "../../diagnostics/redact-error.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
 import { includesValue, matchesResource } from "../../k8s/rule.ts";
 import type { AroundReview } from "../../review/reviewer.ts";
 import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
 import type { SecretGuard } from "../../webhook/running-plugin.ts";
+import { mapErrors } from "../telemetry/map-errors.ts";
 import { redactUnattributedErrors } from "./uncaught-errors.ts";
 
 const SECRETS = "v1/secrets";

@@ -3,8 +3,8 @@ import pino from "pino";
 import { isError } from "../../diagnostics/errors.ts";
 import { formatCause } from "../../diagnostics/format-cause.ts";
 import { type Logger, type LogLevel, silentLogger } from "../../diagnostics/logger.ts";
-import { mapJsonErrors } from "../../diagnostics/map-errors.ts";
 import { LogOutput } from "./log-output.ts";
+import { mapJsonErrors } from "./map-errors.ts";
 
 /** The labels of pino's numeric levels, padded to the same width. */
 const LEVEL_NAMES: Readonly<Record<number, string>> = {

@@ -1,6 +1,6 @@
 import { Stream } from "node:stream";
-import { isContainer } from "../json/values.ts";
-import { isError } from "./errors.ts";
+import { isError } from "../../diagnostics/errors.ts";
+import { isContainer } from "../../json/values.ts";
 
 /** The depth at which `mayHaveError` gives up, because the value could be circular. */
 const MAX_PLAIN_DEPTH = 16;
