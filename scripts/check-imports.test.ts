@@ -18,6 +18,8 @@ const VALID = {
   "packages/core/dist/index.js": "",
   "packages/core/dist/tls.js": "",
   "packages/core/src/http/app.ts": "",
+  "packages/core/src/features/rollout/record.ts": 'import "../../http/app.ts";',
+  "packages/core/src/server/start.ts": 'import "../features/rollout/record.ts";',
   "packages/core/test/fixture.ts": "",
   "packages/server/dist/index.js": "",
   "packages/server/package.json": JSON.stringify(PACKAGES["packages/server"]),
@@ -65,6 +67,22 @@ const CASES: [string, string, Record<string, string>][] = [
     "an import that violates the folder order of core",
     "core-tls",
     { "packages/core/src/tls/a.ts": 'import "../http/app.ts";' },
+  ],
+  [
+    "a feature in the kernel, even as a type",
+    "core-review",
+    { "packages/core/src/review/a.ts": 'import type { A } from "../features/rollout/record.ts";' },
+  ],
+  [
+    "the server in a feature",
+    "core-features/telemetry",
+    { "packages/core/src/features/telemetry/a.ts": 'import "../../server/b.ts";', "packages/core/src/server/b.ts": "" },
+  ],
+  ["a feature that is not listed", "core-folder-not-listed", { "packages/core/src/features/new/a.ts": "" }],
+  [
+    "a Node.js built-in in the conversion of an object",
+    "review-without-node",
+    { "packages/core/src/features/conversion/convert-object.ts": 'import "node:fs";' },
   ],
   ["a folder of core that is not listed", "core-folder-not-listed", { "packages/core/src/new/a.ts": "" }],
   [

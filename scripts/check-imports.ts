@@ -1,6 +1,6 @@
 /** Checks the imports of all packages: `npm run check imports`. `docs/architecture.md` lists the rules. */
 import { globSync, readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Statement, VariableDeclarator } from "@swc/core";
 import { Visitor } from "@swc/core/Visitor.js";
 import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
@@ -131,8 +131,8 @@ function checkDependencyDirection(root: string): Violation[] {
 }
 
 function checkCoreFoldersAreListed(root: string): Violation[] {
-  return globSync("packages/core/src/*/", { cwd: root })
-    .filter((folder) => !(coreFolders as readonly string[]).includes(basename(folder)))
+  return globSync(["packages/core/src/!(features)/", "packages/core/src/features/*"], { cwd: root })
+    .filter((folder) => !(coreFolders as readonly string[]).includes(folder.replace("packages/core/src/", "")))
     .map((folder) => ({
       rule: "core-folder-not-listed",
       where: [folder],
