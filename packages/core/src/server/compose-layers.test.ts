@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordedCluster } from "../../test/recorded-cluster.ts";
@@ -7,8 +7,12 @@ import { useServers, WEBHOOK } from "../../test/servers.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 
 const page = readFileSync(new URL("../../../../docs/architecture.md", import.meta.url), "utf8");
-const table = /^## Request lifecycle\n[^|]*(\|.*?)\n\n/ms.exec(page)?.[1] ?? "";
-const documentedFiles = table.match(/[\w-]+\/[\w-]+\.ts/g) ?? [];
+const [kernelTable = "", featureTable = ""] = page.match(/(?:^\|.*\n)+/gm) ?? [];
+const kernelFiles = kernelTable.match(/[\w/-]+\.ts/g) ?? [];
+const featureFiles = featureTable.split("\n").flatMap((row) => {
+  const [folder, ...files] = row.match(/[\w-]+(?:\/|\.ts)/g) ?? [];
+  return files.map((file) => `features/${folder}${file}`);
+});
 
 /** Returns the source files of core on the current stack, from the outermost to the innermost. */
 function listFilesOnStack(): string[] {
@@ -16,20 +20,23 @@ function listFilesOnStack(): string[] {
   Error.stackTraceLimit = Infinity;
   const { stack = "" } = new Error();
   Error.stackTraceLimit = limit;
-  return (stack.match(/(?<=core\/src\/)[\w-]+\/[\w-]+\.ts/g) ?? []).toReversed();
+  return (stack.match(/(?<=core\/src\/)[\w/-]+\.ts/g) ?? []).toReversed();
 }
 
 describe("the request lifecycle in docs/architecture.md", () => {
   const start = useServers();
 
-  for (const [phase, otherPhase] of [
-    ["mutate", "validate"],
-    ["validate", "mutate"],
-  ]) {
+  it("names only files that exist", () => {
+    for (const file of [...kernelFiles, ...featureFiles]) {
+      expect(existsSync(new URL(`../${file}`, import.meta.url)), file).to.equal(true);
+    }
+  });
+
+  for (const phase of ["mutate", "validate"]) {
     it(`lists the files between Koa and a ${phase} handler, in order`, async () => {
       let outer: string[] = [];
       let inner: string[] = [];
-      const hook = { on: { "v1/pods": ["CREATE"] }, exemptUsernames: ["nobody"] } as const;
+      const hook = { on: { "v1/pods": ["CREATE"] } } as const;
       const hooks = [
         { ...hook, handle: () => void (inner = listFilesOnStack()) },
         { ...hook, handle() {} },
@@ -46,12 +53,15 @@ describe("the request lifecycle in docs/architecture.md", () => {
       });
       await server.review(`/${phase}/${WEBHOOK}`, createReview());
 
-      // The watchdog's layer is on neither stack when it's entered, only when `isolate.ts` calls it back.
-      const entered = inner.flatMap((file) =>
-        file === "watchdog/isolate.ts" ? ["watchdog/watch-review.ts", file] : file,
+      const files = [...new Set([...outer, ...inner])].filter((file) => !file.startsWith("server/"));
+      const { features = [], kernel = [] } = Object.groupBy(files, (file) =>
+        file.startsWith("features/") ? "features" : "kernel",
       );
-      const files = [...new Set([...outer, ...entered])];
-      expect(files).to.deep.equal(documentedFiles.filter((file) => file !== `admission/${otherPhase}.ts`));
+      expect(kernel)
+        .to.include(`review/${phase}.ts`)
+        .and.deep.equal(kernelFiles.filter((file) => kernel.includes(file)));
+      expect(features).to.include("features/telemetry/metrics-and-log.ts");
+      expect(featureFiles).to.include.members(features);
     });
   }
 });
