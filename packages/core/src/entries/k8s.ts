@@ -22,7 +22,7 @@ export {
   type ServedResource,
   toResourceKey,
 } from "../k8s/builtin-resources.ts";
-export { createRequest, type RequestContent } from "../k8s/create-request.ts";
+export { createRequest } from "../k8s/create-request.ts";
 export { KUBERNETES_VERSION } from "../k8s/discovered-resources.ts";
 export { isDryRun } from "../k8s/dry-run.ts";
 export { type LabelRequirement, listRequirements, matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
@@ -36,12 +36,5 @@ export {
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
 export { parseResourceKey, type ResourceParts, splitResourceKey, toApiVersion } from "../k8s/resource.ts";
 export { findResourceIssue, listOperations, type ResourceIssue, SHORT_NAMES } from "../k8s/resource-issues.ts";
-export {
-  type AnyRule,
-  getAttributes,
-  includesValue,
-  matchesResource,
-  matchesRule,
-  type RequestAttributes,
-} from "../k8s/rule.ts";
+export { type AnyRule, getAttributes, includesValue, matchesResource, matchesRule } from "../k8s/rule.ts";
 export { findWorkload, type Workload } from "../k8s/workload.ts";

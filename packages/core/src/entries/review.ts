@@ -2,21 +2,14 @@
 
 export { convertObject } from "../features/conversion/convert-object.ts";
 export { REACHABILITY_PATH, REACHED } from "../features/rollout/reachability.ts";
-export type { IntegerDigits } from "../json/exact-integers.ts";
 export { toFrozenData } from "../json/freeze.ts";
-export { type ReadMethod, wrapReads } from "../plugin/wrap-reads.ts";
-export { callMutatingWebhooks, type MutatingSteps } from "../review/admission-order.ts";
+export { wrapReads } from "../plugin/wrap-reads.ts";
+export { callMutatingWebhooks } from "../review/admission-order.ts";
 export { formatDenial } from "../review/handler/findings.ts";
-export type { AroundHandler, HandlerObserver, HandlerScheduler } from "../review/handler/review-scope.ts";
+export type { AroundHandler, HandlerObserver } from "../review/handler/review-scope.ts";
 export { ALLOWED } from "../review/outcome.ts";
-export {
-  type AroundReview,
-  createReviewers,
-  type Reviewer,
-  type ReviewHandler,
-  type ReviewOptions,
-} from "../review/reviewer.ts";
-export { type DecodedReview, decodeReview } from "../review/wire/decode-review.ts";
+export { type AroundReview, createReviewers, type Reviewer, type ReviewOptions } from "../review/reviewer.ts";
+export { decodeReview } from "../review/wire/decode-review.ts";
 export { encodeReview, formatPluginErrors, toAdmissionResponse } from "../review/wire/encode-review.ts";
 export { createDedicatedWebhooks } from "../server/create-webhooks.ts";
 export {

@@ -1,28 +1,11 @@
 /** Reads, verifies, issues and renews the certificates of a webhook server. */
 export { toCanonicalHosts } from "../tls/canonical-hosts.ts";
-export {
-  type Certificate,
-  type FileNames,
-  parseSubjectAltNames,
-  readCertificates,
-  verifyCertificate,
-} from "../tls/certificate.ts";
+export { type Certificate, parseSubjectAltNames, readCertificates, verifyCertificate } from "../tls/certificate.ts";
 export type { CertificateFiles } from "../tls/certificate-files.ts";
 export type { CertificateContext, CertificateSource } from "../tls/certificate-source.ts";
 export { createTlsOptions } from "../tls/client-auth.ts";
-export {
-  type DevelopmentCertificate,
-  type DevelopmentCertificateOptions,
-  ensureDevelopmentCertificate,
-} from "../tls/development-certificate.ts";
-export {
-  generateKey,
-  issueCa,
-  issueLeaf,
-  type LeafRequest,
-  type SigningCa,
-  type ValidityPeriod,
-} from "../tls/issue-certificate.ts";
+export { ensureDevelopmentCertificate } from "../tls/development-certificate.ts";
+export { generateKey, issueCa, issueLeaf } from "../tls/issue-certificate.ts";
 export {
   type CertificateData,
   CLOCK_SKEW_MS,
@@ -35,4 +18,4 @@ export {
   renewCertificate,
 } from "../tls/renew-certificate.ts";
 export { ensureSecretFolder } from "../tls/secret-folder.ts";
-export { type Caller, canIssue, findTrustError, type TrustError } from "../tls/verify-chain.ts";
+export { canIssue, findTrustError, type TrustError } from "../tls/verify-chain.ts";
