@@ -3,6 +3,7 @@
 import type { Logger } from "../diagnostics/logger.ts";
 import { recordDenials } from "../features/cluster/denial-events.ts";
 import { revertPollutionFirst } from "../features/guards/built-ins.ts";
+import { guardAroundReview } from "../features/guards/guard-secrets.ts";
 import { denyReplicaSetLoops } from "../features/guards/replica-set-loops.ts";
 import { withWatchdog } from "../features/guards/watch-review.ts";
 import { withMetricsAndLog } from "../features/telemetry/metrics-and-log.ts";
@@ -14,8 +15,9 @@ import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 /** Like a Koa middleware, a layer runs code before and after `next`. */
 type Layer = (next: ReviewHandler, endpoint: WebhookEndpoint) => ReviewHandler;
 
-/** What a server adds to its reviews. Offline reviews and the self-test run without these layers. @internal */
-export interface ServerLayerOptions {
+type Reviewers = ReadonlyMap<string, Reviewer>;
+
+interface ServerLayerOptions {
   readonly metrics: Metrics;
   readonly log: Logger;
   /** Connects to the cluster, if denials are to be recorded as Events. */
@@ -23,23 +25,32 @@ export interface ServerLayerOptions {
   readonly aroundReview?: AroundReview | undefined;
 }
 
-/** Wraps each reviewer in the layers that apply. */
-export function composeLayers(
-  reviewers: ReadonlyMap<string, Reviewer>,
-  { log, isWatched, server }: { log: Logger; isWatched: boolean; server?: ServerLayerOptions },
-): Map<string, Reviewer> {
-  // A request passes through the layers in this order.
-  const layers: Layer[] = [];
-  if (server) layers.push((next, endpoint) => withMetricsAndLog(next, endpoint, server.metrics, server.log));
-  if (server?.connectForEvents) layers.push(recordDenials(server.connectForEvents, server.log));
-  if (server?.aroundReview) layers.push(callAroundReview(server.aroundReview));
-  if (server) layers.push(denyReplicaSetLoops);
-  layers.push(revertPollutionFirst(log));
-  if (isWatched) layers.push(withWatchdog);
+/** Adds the outer layers, which only a server has. Offline reviews and the self-test run without them. */
+export function addServerLayers(
+  reviewers: Reviewers,
+  { metrics, log, connectForEvents, aroundReview }: ServerLayerOptions,
+): Reviewers {
+  return compose(reviewers, [
+    (next, endpoint) => withMetricsAndLog(next, endpoint, metrics, log),
+    connectForEvents && recordDenials(connectForEvents, log),
+    aroundReview && callAroundReview(guardAroundReview(aroundReview)),
+    denyReplicaSetLoops,
+  ]);
+}
 
+/** Adds the inner layers, which every pipeline has. */
+export function addPipelineLayers(reviewers: Reviewers, log: Logger, isWatched: boolean): Reviewers {
+  return compose(reviewers, [revertPollutionFirst(log), isWatched ? withWatchdog : undefined]);
+}
+
+/** A request passes through the layers in their order. */
+function compose(reviewers: Reviewers, layers: readonly (Layer | undefined)[]): Reviewers {
   const wrap = (reviewer: Reviewer): Reviewer => ({
     ...reviewer,
-    review: layers.reduceRight((next, layer) => layer(next, reviewer.endpoint), reviewer.review),
+    review: layers.reduceRight<ReviewHandler>(
+      (next, layer) => layer?.(next, reviewer.endpoint) ?? next,
+      reviewer.review,
+    ),
   });
   return new Map([...reviewers].map(([path, reviewer]) => [path, wrap(reviewer)]));
 }

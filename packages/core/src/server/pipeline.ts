@@ -18,7 +18,7 @@ import type { WebhookOptions } from "../webhook/options.ts";
 import { getNamespacedPolicyRules, getPolicyRules } from "../webhook/rbac.ts";
 import type { RunningPlugin, RunningWebhook, SecretGuard } from "../webhook/running-plugin.ts";
 import { needsNamespaceLabels } from "../webhook/template-mutators.ts";
-import { composeLayers, type ServerLayerOptions } from "./compose-layers.ts";
+import { addPipelineLayers } from "./compose-layers.ts";
 import type { ServerOptions } from "./options.ts";
 import { closePlugins, type PluginStates, setUpPlugins } from "./plugin-lifecycle.ts";
 import { createReadiness } from "./plugin-readiness.ts";
@@ -32,8 +32,6 @@ export interface Pipeline {
   readonly webhooks: readonly RunningWebhook[];
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. @internal */
   readonly reviewers: ReadonlyMap<string, Reviewer>;
-  /** Returns `reviewers` with the additional layers of a server, such as its metrics. @internal */
-  withServerLayers(server: ServerLayerOptions): ReadonlyMap<string, Reviewer>;
   /** The namespace of the connection in `cluster`. Undefined if the pipeline started without a connection. @internal */
   readonly namespace: string | undefined;
   /** RBAC rules that the plugins need. @internal */
@@ -191,8 +189,7 @@ export async function startPipeline(options: PipelineOptions, host: PipelineHost
   let closing: Promise<void> | undefined;
   return {
     webhooks,
-    reviewers: composeLayers(reviewers, { log, isWatched }),
-    withServerLayers: (layers) => composeLayers(reviewers, { log, isWatched, server: layers }),
+    reviewers: addPipelineLayers(reviewers, log, isWatched),
     namespace: connection?.namespace,
     registry,
     policyRules: getPolicyRules(plugins, options.cluster !== undefined, needsNamespaceLabels(webhooks)),

@@ -3,7 +3,7 @@ import type { Logger } from "../diagnostics/logger.ts";
 import { type LazyConnection, shareConnection } from "../features/cluster/open-cluster.ts";
 import { createConversionRoutes } from "../features/conversion/conversion-route.ts";
 import { type ConversionEndpoint, toConversionEndpoint } from "../features/conversion/endpoint.ts";
-import { createSecretGuard, guardAroundReview } from "../features/guards/guard-secrets.ts";
+import { createSecretGuard } from "../features/guards/guard-secrets.ts";
 import { createSanityCheck } from "../features/guards/sanity-check.ts";
 import { addDefaultPaths } from "../features/rollout/default-paths.ts";
 import { REACHABILITY_PATH, reachabilityRoute } from "../features/rollout/reachability.ts";
@@ -18,6 +18,7 @@ import { closeNow } from "../http/shutdown.ts";
 import { isDryRun } from "../k8s/dry-run.ts";
 import type { Reviewer } from "../review/reviewer.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
+import { addServerLayers } from "./compose-layers.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
 import { type Pipeline, startPipeline } from "./pipeline.ts";
 import { validateOptions } from "./validate-options.ts";
@@ -53,7 +54,7 @@ export async function startWebhooks(
   { isSelfRegistering, started = Promise.resolve() }: StartOptions,
 ): Promise<StartedWebhooks> {
   validateOptions(options);
-  const { log: logOption = "info", webhooks, conversions = [], leaderElection } = options;
+  const { log: logOption = "info", webhooks, conversions = [], leaderElection, aroundReview } = options;
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
   const metrics = createMetrics();
   const cluster = shareConnection(options.cluster);
@@ -84,8 +85,7 @@ export async function startWebhooks(
   const conversionEndpoints = conversions.map(toConversionEndpoint);
   if (!isSelfRegistering) warnAboutSplitWebhooks(endpoints, log);
   const connectForEvents = options.events ? cluster.connection : undefined;
-  const aroundReview = options.aroundReview && guardAroundReview(options.aroundReview);
-  const reviewers = pipeline.withServerLayers({ metrics, log, connectForEvents, aroundReview });
+  const reviewers = addServerLayers(pipeline.reviewers, { metrics, log, connectForEvents, aroundReview });
   const routes = new Map([
     [REACHABILITY_PATH, reachabilityRoute],
     ...createConversionRoutes(conversions, metrics, log),

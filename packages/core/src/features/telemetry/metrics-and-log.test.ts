@@ -7,6 +7,7 @@ import { type StoppedClock, stopClock } from "../../../test/stopped-clock.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
 import type { Outcome } from "../../review/outcome.ts";
 import type { AroundReview } from "../../review/reviewer.ts";
+import { addServerLayers } from "../../server/compose-layers.ts";
 import { startPipeline } from "../../server/pipeline.ts";
 import type { Phase } from "../../webhook/endpoint.ts";
 import type { PluginEntry } from "../../webhook/options.ts";
@@ -38,7 +39,7 @@ async function setUp(
   }));
   const observer = createHandlerObserver(metrics);
   const pipeline = await startPipeline({ webhooks: { [NAME]: { plugins } }, log }, { observer });
-  const reviewer = pipeline.withServerLayers({ metrics, log, aroundReview: around }).get(`/${phase}/${NAME}`);
+  const reviewer = addServerLayers(pipeline.reviewers, { metrics, log, aroundReview: around }).get(`/${phase}/${NAME}`);
   if (reviewer === undefined) throw new Error("no reviewer");
   return {
     review: (fields, timeoutMs = 60_000) => reviewer.review(podRequest(fields), { timeoutMs }),
