@@ -45,7 +45,7 @@ describe("the errors of HTTP clients in the server's log", () => {
     await once(backend.listen(0, "127.0.0.1"), "listening");
     const script = `
       import { runInNewContext } from "node:vm";
-      import { createLogger } from "@gatewright/core/diagnostics";
+      import { createLogger } from "@gatewright/core/logger";
       import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
       import axios from "axios";
       import got from "got";

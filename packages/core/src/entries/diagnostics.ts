@@ -1,4 +1,4 @@
-/** Logs errors as a server does, quotes printed commands, and tells which plugin's code is running. */
+/** Formats errors as a server does, quotes printed commands, and tells which plugin's code is running. */
 
 export { isError } from "../diagnostics/errors.ts";
 export { describeError, formatCause } from "../diagnostics/format-cause.ts";
@@ -9,5 +9,4 @@ export { shellQuote } from "../diagnostics/shell-quote.ts";
 export { onPluginCode, watchPluginCode } from "../diagnostics/watch-code.ts";
 export { currentCode } from "../features/guards/current-plugin.ts";
 export { handleUncaughtErrors } from "../features/guards/uncaught-errors.ts";
-export { createLogger } from "../features/telemetry/create-logger.ts";
 export { mapErrors } from "../features/telemetry/map-errors.ts";

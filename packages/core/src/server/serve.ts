@@ -2,7 +2,6 @@ import { ConfigurationError, GatewrightError } from "../diagnostics/errors.ts";
 import type { Logger } from "../diagnostics/logger.ts";
 import { assertSupportedNode } from "../diagnostics/node-version.ts";
 import { handleUncaughtErrors } from "../features/guards/uncaught-errors.ts";
-import { createLogger } from "../features/telemetry/create-logger.ts";
 import { DEFAULT_GRACE_SECONDS } from "../http/shutdown.ts";
 import type { ServerOptions } from "./options.ts";
 import type { Server } from "./start-server.ts";
@@ -37,6 +36,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   // SIGINT alone, so that Ctrl-C still works if a plugin blocks the event loop.
   const startupSignals = process.pid === 1 ? SIGNALS : (["SIGTERM"] as const);
   for (const name of startupSignals) process.on(name, abortStartup);
+  // Import lazily, because every plugin imports this module through the main entry point, and only a server needs pino.
+  const { createLogger } = await import("../features/telemetry/create-logger.ts");
   const { log: logOption = "info" } = options;
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
   let server: Server | undefined;
