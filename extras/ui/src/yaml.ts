@@ -1,4 +1,5 @@
-import { formatYaml, ManifestError, parseManifests } from "@gatewright/simulator/manifests";
+import { ManifestError, parseManifests } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/yaml";
 import { structuredPatch } from "diff";
 import { immutableJSONPatch, type JSONPatchOperation } from "immutable-json-patch";
 import { isMap, isSeq, LineCounter, type ParsedNode, parseDocument, type Range, visit } from "yaml";

@@ -1,5 +1,5 @@
 import { type ClusterConnection, ClusterError } from "@gatewright/core";
-import { REACHED } from "@gatewright/core/review";
+import { REACHED } from "@gatewright/core/config";
 
 /**
  * Returns a connection on which the registration's reachability check has the given result, for tests that register

@@ -1,7 +1,6 @@
 /** Reviews admission requests without a server, and converts between AdmissionReviews and outcomes. */
 
 export { convertObject } from "../features/conversion/convert-object.ts";
-export { REACHABILITY_PATH, REACHED } from "../features/rollout/reachability.ts";
 export { toFrozenData } from "../json/freeze.ts";
 export { wrapReads } from "../plugin/wrap-reads.ts";
 export { callMutatingWebhooks } from "../review/admission-order.ts";

@@ -6,7 +6,8 @@ import { type ConversionEndpoint, toConversionEndpoint } from "../features/conve
 import { createSecretGuard } from "../features/guards/guard-secrets.ts";
 import { createSanityCheck } from "../features/guards/sanity-check.ts";
 import { addDefaultPaths } from "../features/rollout/default-paths.ts";
-import { REACHABILITY_PATH, reachabilityRoute } from "../features/rollout/reachability.ts";
+import { REACHABILITY_PATH } from "../features/rollout/reachability.ts";
+import { reachabilityRoute } from "../features/rollout/reachability-route.ts";
 import { isInSelfTest, limitSelfTestLog } from "../features/rollout/self-test/limit-log.ts";
 import { createLogger } from "../features/telemetry/create-logger.ts";
 import { createHandlerObserver } from "../features/telemetry/handler-observer.ts";

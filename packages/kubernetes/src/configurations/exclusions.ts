@@ -1,5 +1,5 @@
 import type { LabelSelector, MatchCondition, Rule, WebhookEndpoint } from "@gatewright/core";
-import type { DefaultExclusion } from "@gatewright/core/config";
+import { type DefaultExclusion, OBJECT_LABELS_CONDITION } from "@gatewright/core/config";
 import { getRolloutRoleName } from "../names.ts";
 import { RBAC_GROUP } from "../rbac.ts";
 
@@ -228,7 +228,7 @@ function excludeApiServer({ rules }: WebhookEndpoint): MatchCondition[] {
 
 /** Returns the match condition that excludes objects without a hook's label, unless another hook needs the request. */
 function excludeUnlabeledObjects(rules: readonly LabeledRule[] | undefined): MatchCondition[] {
-  return rules === undefined ? [] : [{ name: "gatewright-object-labels", expression: celAny(celSelections(rules)) }];
+  return rules === undefined ? [] : [{ name: OBJECT_LABELS_CONDITION, expression: celAny(celSelections(rules)) }];
 }
 
 /** Returns the match condition that excludes the requests of exempt users, unless another hook needs the request. */

@@ -4,11 +4,11 @@ import { getLeaseName } from "../names.ts";
 import { addOwnCa } from "../registration/ca-bundle.ts";
 import type { ConversionRegistrar } from "../registration/conversion-registrar.ts";
 import { getReplicaError } from "../registration/own-pod.ts";
-import { watchReachability } from "../registration/reachability.ts";
 import type { Registrar, RegistrationResult, RegistrationTask } from "../registration/registrar.ts";
 import { createSyncLoop, type SyncLoop } from "../wait.ts";
 import { createResultLog, isFailure } from "./result-log.ts";
 import type { ConfigurationWatch } from "./watch-configurations.ts";
+import { watchReachability } from "./watch-reachability.ts";
 
 interface Parts {
   readonly configurations: ConfigurationWatch;

@@ -2,7 +2,6 @@
 
 export { toPointer } from "../objects/field-paths.ts";
 export { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
-export { formatYaml } from "./format-yaml.ts";
 export { type FileError, ManifestError, type Place } from "./manifest-error.ts";
 export { parseManifests } from "./parse-manifests.ts";
 export { listPodDenials, type PodDenial, withoutTemplateResults } from "./pod-denials.ts";

@@ -1,8 +1,8 @@
 import type { AdmissionRequest } from "@gatewright/core";
+import { listObjectLabels, OBJECT_LABELS_CONDITION } from "@gatewright/core/config";
 import { isRecord } from "@gatewright/core/k8s";
 import { Environment } from "@marcbachmann/cel-js";
 import type { ParsedCondition } from "./interceptors.ts";
-import { listObjectLabels, OBJECT_LABELS_CONDITION } from "./object-labels.ts";
 
 /**
  * Data that can be different in a cluster. A match condition that depends on such data evaluates to `maybe`.

@@ -1,5 +1,5 @@
 import { CLOCK_SKEW_MS, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
-import { formatYaml } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/yaml";
 
 const CONFIG_API_VERSION = "apiserver.config.k8s.io/v1";
 

@@ -1,4 +1,4 @@
-import { formatYaml } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/yaml";
 import type { Files } from "../files/write-files.ts";
 import type { ManifestObject } from "./objects/metadata.ts";
 

@@ -1,7 +1,7 @@
 import type { LabelSelector, MatchCondition, PolicyRule, Rule, ServerDescription } from "@gatewright/core";
+import { listObjectLabels, OBJECT_LABELS_CONDITION } from "@gatewright/core/config";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
-import { listObjectLabels, OBJECT_LABELS_CONDITION } from "@gatewright/simulator";
 import { oneLine } from "../terminal/escape.ts";
 import type { Installation, Permission } from "./installation.ts";
 

@@ -1,7 +1,7 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { asArray, asObject, isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { formatYaml } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/yaml";
 import type { ShowProgress } from "../terminal/progress.ts";
 import { listReads, toSelectionRecord } from "./snapshot-selection.ts";
 

@@ -22,7 +22,7 @@ export async function writeOutput(
     stdout.write(formatJson(data));
   } else if (format === "yaml") {
     // Import lazily, because this module is loaded at startup and only YAML output needs the formatter.
-    const { formatYaml } = await import("@gatewright/simulator/manifests");
+    const { formatYaml } = await import("@gatewright/simulator/yaml");
     stdout.write(formatYaml(data));
   } else {
     const result = render();

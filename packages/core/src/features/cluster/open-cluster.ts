@@ -1,13 +1,7 @@
 import { inspect } from "node:util";
 import { getHeapStatistics } from "node:v8";
 import type { Registry } from "@prometheus-io/client";
-import {
-  ConfigurationError,
-  createIssue,
-  GatewrightError,
-  type LocatedIssue,
-  toJsonPointer,
-} from "../../diagnostics/errors.ts";
+import { ConfigurationError, GatewrightError } from "../../diagnostics/errors.ts";
 import type { Logger } from "../../diagnostics/logger.ts";
 import type { ClusterAccess } from "../../plugin/cluster.ts";
 import type { ClusterConnection } from "../../plugin/connection.ts";
@@ -17,6 +11,7 @@ import { type Cache, startPluginCaches } from "./cache/cache.ts";
 import { monitorCacheMemory } from "./cache/cache-memory.ts";
 import { type AroundClusterCall, instrumentConnection } from "./call-metrics.ts";
 import { systemClock } from "./clock.ts";
+import { findMissingClusterIssues } from "./missing-cluster.ts";
 import type { ClusterBackend } from "./scoped-cluster.ts";
 import { createUsernameLookup } from "./username.ts";
 
@@ -54,24 +49,6 @@ const NO_CLUSTER: OpenCluster = {
   getPendingForeignReads: () => [],
   close: async () => {},
 };
-
-/**
- * Returns the errors for a server that has no connection to a cluster: one error for each plugin that needs the
- * cluster.
- * @internal
- */
-export function findMissingClusterIssues(webhooks: readonly LoadedWebhook[]): LocatedIssue[] {
-  return webhooks.flatMap((webhook) =>
-    webhook.plugins.flatMap(({ name, access }, index) => {
-      const resources = [...new Set([...access.reads.keys(), ...access.writes.keys()])];
-      if (resources.length === 0) return [];
-      const message =
-        `plugin "${name}" needs a cluster for ${resources.join(", ")}: ` +
-        "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";
-      return createIssue(toJsonPointer("webhooks", webhook.name, "plugins", index), message);
-    }),
-  );
-}
 
 /**
  * Connects to the Kubernetes cluster if a plugin needs it, and starts caches for the resources that plugins read.

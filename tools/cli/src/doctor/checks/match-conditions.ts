@@ -1,4 +1,5 @@
-import { type Interceptor, listObjectLabels } from "@gatewright/simulator";
+import { listObjectLabels } from "@gatewright/core/config";
+import type { Interceptor } from "@gatewright/simulator";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import { createExampleRequest, findMissingField, formatRequest, type Request } from "../request.ts";
 import { isValidating } from "../webhooks.ts";

@@ -1,4 +1,4 @@
-import { formatYaml } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/yaml";
 import type { Files } from "../../files/write-files.ts";
 import { assignFileNames } from "../files.ts";
 import type { Installation } from "../installation.ts";

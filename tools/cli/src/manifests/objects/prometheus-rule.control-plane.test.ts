@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { formatYaml } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/yaml";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { findPromtool } from "../../../../../scripts/find-promtool.ts";

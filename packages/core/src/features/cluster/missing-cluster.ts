@@ -1,0 +1,20 @@
+import { createIssue, type LocatedIssue, toJsonPointer } from "../../diagnostics/errors.ts";
+import type { LoadedWebhook } from "../../webhook/loaded-plugin.ts";
+
+/**
+ * Returns the errors for a server that has no connection to a cluster: one error for each plugin that needs the
+ * cluster.
+ * @internal
+ */
+export function findMissingClusterIssues(webhooks: readonly LoadedWebhook[]): LocatedIssue[] {
+  return webhooks.flatMap((webhook) =>
+    webhook.plugins.flatMap(({ name, access }, index) => {
+      const resources = [...new Set([...access.reads.keys(), ...access.writes.keys()])];
+      if (resources.length === 0) return [];
+      const message =
+        `plugin "${name}" needs a cluster for ${resources.join(", ")}: ` +
+        "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";
+      return createIssue(toJsonPointer("webhooks", webhook.name, "plugins", index), message);
+    }),
+  );
+}
