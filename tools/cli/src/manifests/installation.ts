@@ -17,6 +17,9 @@ export interface Permission {
   readonly notes?: readonly string[];
 }
 
+/** Adds a problem with the field at a JSON pointer. The message says what to write in the file instead. */
+export type ReportIssue = (pointer: string, message: string) => void;
+
 /** Labels by which Prometheus or Grafana finds an object. */
 export interface Labelled {
   readonly labels: Readonly<Record<string, string>>;
