@@ -3,8 +3,8 @@ import { findQuantityIssues } from "@gatewright/core";
 import { toJsonPointer } from "@gatewright/core/config";
 import { asObject, asString } from "@gatewright/core/k8s";
 import type { ConfigFile } from "@gatewright/server";
-import { DEFAULT_NAME, getDefaultNamespace } from "../arguments/cluster.ts";
-import { monitoringKeys, paths, type ReportIssue } from "./installation.ts";
+import { DEFAULT_NAME, getDefaultNamespace } from "../../arguments/cluster.ts";
+import { monitoringKeys, paths, type ReportIssue } from "../installation.ts";
 
 const MAX_NAMESPACE_LENGTH = 63;
 const RESERVED_LABELS = /^app\.kubernetes\.io\/(?:name|instance|managed-by)$/;

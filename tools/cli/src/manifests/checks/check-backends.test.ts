@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { useConfigurationFolder } from "../../test/configuration-folder.ts";
-import { createTestTerminal } from "../../test/test-terminal.ts";
-import { runGatewright } from "../run-gatewright.ts";
+import { useConfigurationFolder } from "../../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 
 const calls = (url: string, phase = "validate", on = "v1/pods") => ({
   plugin: `./${phase}.mjs`,

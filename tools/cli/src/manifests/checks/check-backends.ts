@@ -2,7 +2,7 @@ import { describeServer, type PluginEntry, type WebhookEndpoint, type WebhookOpt
 import { createIssue, type LocatedIssue, withPlugins } from "@gatewright/core/config";
 import { listRequirements, matchesLabels, matchesRule, NAME_LABEL } from "@gatewright/core/k8s";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { toPluginEntry } from "../plugin-entry.ts";
+import { toPluginEntry } from "../../plugin-entry.ts";
 import { stringifyConfig } from "./check-plugins.ts";
 
 /** Captures the namespace in a Service's URL in JSON, such as `https://scanner.security.svc`. Skips the API server. */

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { createTestTerminal } from "../../test/test-terminal.ts";
-import { runGatewright } from "../run-gatewright.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 
 const CONFIG = `deployment: { image: "registry.example.com/hook:1" }
 inspector: {}

@@ -1,10 +1,10 @@
 import { createIssue, type LocatedIssue } from "@gatewright/core/config";
 import type { ConfigFile } from "@gatewright/server";
+import type { ReportIssue } from "../installation.ts";
 import { checkDeployment, checkEnv, checkResources, checkVolumes, describeUnmountedFile } from "./check-deployment.ts";
 import { checkImage } from "./check-image.ts";
 import { checkAddresses, checkHostNetwork, checkPaths, checkService } from "./check-network.ts";
 import { checkPlugins } from "./check-plugins.ts";
-import type { ReportIssue } from "./installation.ts";
 
 /**
  * Checks whether a configuration file that works on a laptop also works in a cluster. With `errors`, the installation

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
-import { useConfigurationFolder } from "../../test/configuration-folder.ts";
-import { planInstallation } from "./plan-installation.ts";
+import { useConfigurationFolder } from "../../../test/configuration-folder.ts";
+import { planInstallation } from "../plan-installation.ts";
 
 describe("gatewright manifests, with settings that don't limit a reconciler", () => {
   const folder = useConfigurationFolder();

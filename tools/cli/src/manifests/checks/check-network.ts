@@ -1,7 +1,7 @@
 import type { ConfigFile } from "@gatewright/server";
-import { DEFAULT_PORT, getServerIdentity } from "../arguments/cluster.ts";
-import { DEFAULT_SERVICE_PORT, type ReportIssue } from "./installation.ts";
-import { isLoopback } from "./loopback.ts";
+import { DEFAULT_PORT, getServerIdentity } from "../../arguments/cluster.ts";
+import { DEFAULT_SERVICE_PORT, type ReportIssue } from "../installation.ts";
+import { isLoopback } from "../loopback.ts";
 
 const WILDCARD_ADDRESSES = new Set(["0.0.0.0", "::", "[::]"]);
 const MIN_UNPRIVILEGED_PORT = 1024;

@@ -1,4 +1,4 @@
-import type { ReportIssue } from "./installation.ts";
+import type { ReportIssue } from "../installation.ts";
 
 // `path-component` in github.com/distribution/reference, such as `my-app` in `example.com/my-app`.
 const PATH_COMPONENT = /[a-z0-9]+(?:(?:\.|__?|-+)[a-z0-9]+)*/.source;

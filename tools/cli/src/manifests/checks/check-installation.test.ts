@@ -4,11 +4,11 @@ import { fileURLToPath } from "node:url";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
-import { createTestTerminal } from "../../test/test-terminal.ts";
-import { runGatewright } from "../run-gatewright.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 
 // This folder is in the package, so that plugins in the package's node_modules are found. Git ignores any leftovers.
-const TEST_FOLDER = fileURLToPath(new URL("../../.cache/", import.meta.url));
+const TEST_FOLDER = fileURLToPath(new URL("../../../.cache/", import.meta.url));
 
 const WEBHOOKS = '\nwebhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } }\n';
 const FILES = "tls: { files: { cert: /etc/files/tls.crt, key: /etc/files/tls.key } }\n";

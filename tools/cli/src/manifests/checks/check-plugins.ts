@@ -5,10 +5,10 @@ import { createIssue, type LocatedIssue } from "@gatewright/core/config";
 import { listRequirements, NAME_LABEL } from "@gatewright/core/k8s";
 import type { ConfigFile } from "@gatewright/server";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { toPluginEntry } from "../plugin-entry.ts";
+import { toPluginEntry } from "../../plugin-entry.ts";
+import type { Installation, ReportIssue } from "../installation.ts";
+import { isLoopback } from "../loopback.ts";
 import { describeUnmountedFile } from "./check-deployment.ts";
-import type { Installation, ReportIssue } from "./installation.ts";
-import { isLoopback } from "./loopback.ts";
 
 /** Advice at the end of error messages about plugin files that cannot be loaded from the server's ConfigMap. */
 const ADD_TO_IMAGE_HINT = 'add it to the image and to "exports" in package.json: my-policies/no-latest';
