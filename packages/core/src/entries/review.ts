@@ -1,6 +1,7 @@
 /** Reviews admission requests without a server, and converts between AdmissionReviews and outcomes. */
 
 export { convertObject } from "../features/conversion/convert-object.ts";
+export { STRAY_ERROR_MESSAGES } from "../features/telemetry/handler-observer.ts";
 export { toFrozenData } from "../json/freeze.ts";
 export { wrapReads } from "../plugin/wrap-reads.ts";
 export { callMutatingWebhooks } from "../review/admission-order.ts";

@@ -1,4 +1,4 @@
-import { isWaiting, listConversionProblems } from "./server-log.ts";
+import { isWaiting, type Log, listConversionProblems } from "./server-log.ts";
 import type { StatusRow } from "./status-row.ts";
 
 /** A certificate with fewer days left is an error, as in the `GatewrightCertificateExpires` alert. */
@@ -24,7 +24,7 @@ interface Sample {
  * @param scrapes - each replica's response to `/metrics`
  * @param log - the combined log of the replicas
  */
-export function checkMetrics(scrapes: readonly string[], log: string): StatusRow[] {
+export function checkMetrics(scrapes: readonly string[], log: Log): StatusRow[] {
   const samples = scrapes.flatMap(parseMetrics);
   const select = (name: string) => samples.filter(({ metric }) => metric === name);
   return [
@@ -50,7 +50,7 @@ function parseMetrics(text: string): Sample[] {
  * Returns a row for each conversion that the leader hasn't registered as configured. The log only supplies the reason,
  * because no log line marks the end of a problem.
  */
-function checkConversions(samples: readonly Sample[], log: string): StatusRow[] {
+function checkConversions(samples: readonly Sample[], log: Log): StatusRow[] {
   const problems = listConversionProblems(log);
   return samples
     .filter(({ value }) => value === 0)

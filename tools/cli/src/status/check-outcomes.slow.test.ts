@@ -10,6 +10,7 @@ import { before, describe, it } from "mocha";
 import { startGatewright } from "../../test/serve-process.ts";
 import { testCertificate } from "../../test/test-ca.ts";
 import { checkOutcomes } from "./check-outcomes.ts";
+import { parseLog } from "./server-log.ts";
 
 const THROW = 'throw new Error("no")';
 const IGNORED = "0 denials, 0 errors, at least 1 ignored errors";
@@ -73,7 +74,7 @@ describe("checkOutcomes(log, pods), with the log of a real server", () => {
   for (const [name, , , status, counts] of CASES) {
     it(`reports a plugin that ${name.replaceAll("-", " ")}`, () => {
       const lines = log.split("\n").filter((line) => line.includes(`"${name}"`));
-      expect(checkOutcomes(lines.join("\n"), new Map())).to.deep.equal([
+      expect(checkOutcomes(parseLog(lines.join("\n")), new Map())).to.deep.equal([
         { subject: "last hour", status, details: `${name}: ${counts}` },
       ]);
     });

@@ -13,6 +13,12 @@ import type { Metrics } from "./server-metrics.ts";
  */
 const SLOW_MS = 500;
 
+/** How these messages start in every release. `gatewright status` finds them in the log by that. @internal */
+export const STRAY_ERROR_MESSAGES = {
+  late: "the plugin made a call after",
+  uncaught: "the plugin did not catch an error",
+};
+
 /**
  * Creates callbacks that record the duration of each handler, and log slow ones. They also count and log a plugin's
  * uncaught errors, and its calls after the end of a review.
@@ -40,8 +46,8 @@ export function createHandlerObserver(metrics: Metrics): HandlerObserver {
         plugin,
         { uid, method, code: "GW_CONTEXT_ENDED" },
         hasTimedOut
-          ? "the plugin made a call after its review had timed out"
-          : "the plugin made a call after its review had finished; check its code for unawaited promises",
+          ? `${STRAY_ERROR_MESSAGES.late} its review had timed out`
+          : `${STRAY_ERROR_MESSAGES.late} its review had finished; check its code for unawaited promises`,
       );
     },
     createErrorHandler: (plugin) => (error, uid) => {
@@ -51,7 +57,7 @@ export function createHandlerObserver(metrics: Metrics): HandlerObserver {
       countAndLogError(
         plugin,
         { uid, code, cause: formatCause(cause) },
-        "the plugin did not catch an error; check its code for unawaited promises, and for event emitters without an error listener",
+        `${STRAY_ERROR_MESSAGES.uncaught}; check its code for unawaited promises, and for event emitters without an error listener`,
       );
     },
   };
