@@ -1,5 +1,6 @@
 import type { KubernetesObject } from "@gatewright/core";
-import type { V1DaemonSetStatus, V1DeploymentStatus, V1ObjectMeta, V1Pod } from "@kubernetes/client-node";
+import type { DaemonSetStatus, DeploymentStatus } from "@gatewright/kubernetes-types/apps/v1";
+import type { Pod } from "@gatewright/kubernetes-types/core/v1";
 
 /** The resources with a Pod template. */
 export const WORKLOADS = [
@@ -12,14 +13,11 @@ export const WORKLOADS = [
   "v1/replicationcontrollers",
 ];
 
-type Pod = Pick<V1Pod, "spec" | "status">;
 type TypeMeta = Pick<KubernetesObject, "apiVersion" | "kind">;
 
-interface Workload {
-  readonly kind: string;
-  readonly metadata?: Pick<V1ObjectMeta, "generation" | "ownerReferences">;
+interface Workload extends KubernetesObject {
   readonly spec?: { readonly replicas?: number };
-  readonly status?: V1DeploymentStatus & Partial<V1DaemonSetStatus>;
+  readonly status?: DeploymentStatus & Partial<DaemonSetStatus>;
 }
 
 /**
@@ -83,6 +81,6 @@ function isRolledOut(workload: KubernetesObject): boolean {
 }
 
 function listContainerNames(pod: KubernetesObject): string[] {
-  const { initContainers = [], containers = [] } = (pod as Pod).spec ?? {};
-  return [...initContainers, ...containers].map(({ name }) => name);
+  const { initContainers = [], containers } = (pod as Partial<Pod>).spec ?? {};
+  return [...initContainers, ...(containers ?? [])].map(({ name }) => name);
 }

@@ -1,7 +1,7 @@
+import type { Deployment } from "@gatewright/kubernetes-types/apps/v1";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { checkReplicas } from "./check-pods.ts";
-import type { Deployment } from "./read-installation.ts";
 
 describe("checkReplicas(deployment, { name, namespace })", () => {
   const check = (status: object) => {

@@ -1,7 +1,7 @@
 import { createRolloutCheck, findReplicaFailure } from "@gatewright/kubernetes/registration";
+import type { Deployment } from "@gatewright/kubernetes-types/apps/v1";
 import type { V1Pod } from "@kubernetes/client-node";
 import { findServerContainer, getContainerStatus, isStarted, type PodClient } from "./pod-client.ts";
-import type { Deployment } from "./read-installation.ts";
 import { findLastError } from "./server-log.ts";
 import type { StatusRow } from "./status-row.ts";
 

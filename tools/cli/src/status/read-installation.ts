@@ -1,10 +1,8 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { belongsToInstallation, CONFIGURATIONS, DEPLOYMENTS } from "@gatewright/kubernetes/registration";
-import type { V1Deployment } from "@kubernetes/client-node";
+import type { Deployment } from "@gatewright/kubernetes-types/apps/v1";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-
-export type Deployment = KubernetesObject & Pick<V1Deployment, "spec" | "status">;
 
 /**
  * Returns the Deployment of a server, and the selector of its Pods.
