@@ -7,7 +7,7 @@
 import { type AdmissionObject, type AdmissionRequest, clone } from "@gatewright/core";
 import { asArray, isCustomGroup, isEqualData, isRecord } from "@gatewright/core/k8s";
 import jsonPatch from "fast-json-patch";
-import type { Fields } from "../defaults/fields.ts";
+import { getValue } from "../objects/field-paths.ts";
 
 /** The subresources that can change only these fields. `*` stands for the items of a list. */
 const KEPT_FIELDS: Readonly<Record<string, readonly string[]>> = {
@@ -86,11 +86,6 @@ export function listDiscarded(
   kept: AdmissionObject | null,
 ): string[] {
   if (sent === null || mutated === null || mutated === sent || kept === mutated) return [];
-  const getValue = (object: unknown, pointer: string) =>
-    pointer
-      .split("/")
-      .slice(1)
-      .reduce((parent, key) => (parent as Fields | undefined)?.[jsonPatch.unescapePathComponent(key)], object);
   return jsonPatch
     .compare(sent, mutated)
     .map(({ path }) => path)

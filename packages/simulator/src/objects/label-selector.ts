@@ -1,12 +1,5 @@
-import {
-  asArray,
-  asObject,
-  asString,
-  asStringMap,
-  asStrings,
-  getPath,
-  type LabelRequirement,
-} from "@gatewright/core/k8s";
+import type { LabelRequirement } from "@gatewright/core/k8s";
+import { asArray, asObject, asString, asStringMap, asStrings, getPath } from "@gatewright/core/k8s";
 
 /**
  * A Kubernetes LabelSelector as a list of requirements. All requirements must match, so an empty list matches

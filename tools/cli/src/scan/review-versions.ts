@@ -18,16 +18,12 @@ export function createVersionsReview(
       // The chain sets these two fields anew for each request.
       const { uid: _uid, creationTimestamp: _time, ...metadata } = request.object?.metadata ?? {};
       const key = JSON.stringify([reviewer.endpoint.path, { ...request.object, metadata }]);
-      const outcome = outcomes.get(key) ?? reviewer.review(request);
-      outcomes.set(key, outcome);
-      return outcome;
+      return outcomes.getOrInsertComputed(key, () => reviewer.review(request));
     };
     return { ...reviewer, review };
   });
-  const [plainChain, rememberingChain] = [
-    createAdmissionChain(configurations, reviewers),
-    createAdmissionChain(configurations, remembering),
-  ];
+  const plainChain = createAdmissionChain(configurations, reviewers);
+  const rememberingChain = createAdmissionChain(configurations, remembering);
   const exactRules = reviewers.flatMap(({ endpoint }) => (endpoint.matchPolicy === "Exact" ? endpoint.rules : []));
 
   return async (requests) => {
