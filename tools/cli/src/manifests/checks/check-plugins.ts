@@ -8,25 +8,11 @@ import type { InspectedConfigFile } from "@gatewright/server/config";
 import { toPluginEntry } from "../../plugin-entry.ts";
 import type { Installation, ReportIssue } from "../installation.ts";
 import { isLoopback } from "../loopback.ts";
+import { isSiblingFile, listModules } from "../plugin-modules.ts";
 import { describeUnmountedFile } from "./check-deployment.ts";
 
 /** Advice at the end of error messages about plugin files that cannot be loaded from the server's ConfigMap. */
 const ADD_TO_IMAGE_HINT = 'add it to the image and to "exports" in package.json: my-policies/no-latest';
-
-/** Returns the files and packages of all plugins and conversions, each with its place in the configuration file. */
-export function listModules({ webhooks, conversions = [] }: ConfigFile): { specifier: string; pointer: string }[] {
-  return [
-    ...Object.entries(webhooks).flatMap(([name, { plugins }]) =>
-      plugins.map(({ plugin }, index) => ({ specifier: plugin, pointer: `/webhooks/${name}/plugins/${index}/plugin` })),
-    ),
-    ...conversions.map((specifier, index) => ({ specifier, pointer: `/conversions/${index}` })),
-  ];
-}
-
-/** Returns whether a plugin is a file in the same folder as the configuration file, such as `./no-latest.ts`. */
-export function isSiblingFile(plugin: string): boolean {
-  return /^\.\/[-.\w]+$/.test(plugin);
-}
 
 /** Checks that the server can load the plugins in its pods, and that no exception has expired. */
 export function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: ReportIssue, warn: ReportIssue): void {
