@@ -3,10 +3,13 @@ import type { Socket } from "node:net";
 
 /**
  * Default time for which a server still handles new requests during its shutdown, in seconds. kube-proxy and API
- * servers need this time to stop sending requests.
+ * servers need this time to stop sending requests. @internal
  */
 export const DEFAULT_GRACE_SECONDS = 10;
-const DEFAULT_DRAIN_SECONDS = 30;
+/** Default time for which a server then waits for the requests in progress, in seconds. @internal */
+export const DEFAULT_DRAIN_SECONDS = 30;
+/** Timeout for each plugin's `close`. `gatewright manifests` adds it to `terminationGracePeriodSeconds`. @internal */
+export const CLOSE_TIMEOUT_MS = 10_000;
 
 /** Shuts a server down without interrupting requests in progress. */
 export interface Shutdown {

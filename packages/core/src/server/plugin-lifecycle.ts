@@ -4,6 +4,7 @@ import { describeError, formatCause } from "../diagnostics/format-cause.ts";
 import { withSafeMessage } from "../diagnostics/redact-error.ts";
 import { watchPluginCode } from "../diagnostics/watch-code.ts";
 import { createPluginMetrics } from "../features/telemetry/plugin-metrics.ts";
+import { CLOSE_TIMEOUT_MS } from "../http/shutdown.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { type GuardedPlugin, toLoggableError } from "../webhook/running-plugin.ts";
@@ -57,9 +58,6 @@ async function setUpPlugin(
     clearTimeout(slowWarningTimer);
   }
 }
-
-/** Timeout for each plugin's `close`. `gatewright manifests` adds the same time to `terminationGracePeriodSeconds`. */
-const CLOSE_TIMEOUT_MS = 10_000;
 
 /** Calls each plugin's `close`, in reverse order, and logs any errors. */
 export async function closePlugins(states: PluginStates): Promise<void> {

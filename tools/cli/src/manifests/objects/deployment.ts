@@ -1,13 +1,11 @@
 import type { ObjectToWrite } from "@gatewright/core";
+import { CLOSE_TIMEOUT_MS } from "@gatewright/core/config";
 import { REPLACEMENT_TIMEOUT_SECONDS } from "@gatewright/kubernetes/registration";
 import { type Installation, paths } from "../installation.ts";
 import { getHeapMebibytes } from "../resources.ts";
 import { getCertificateSecretName } from "./certificate.ts";
 import { namespacedMetadata, objectLabels, selectorLabels } from "./metadata.ts";
 import { getRulesAnnotation } from "./rbac.ts";
-
-// Time to close plugins and release Leases after the last review, before the kubelet kills the container.
-const CLOSING_SECONDS = 10;
 
 /**
  * Returns the server's Deployment. A rollout stops an old replica only when its replacement is ready, except with
@@ -59,7 +57,7 @@ function createPodSpec(installation: Installation) {
     // No preStop hook: after SIGTERM, the server continues to serve for its grace period, until no API server sends new
     // calls. A hook that sleeps would only delay the shutdown.
     terminationGracePeriodSeconds:
-      Math.ceil(installation.shutdownSeconds) + REPLACEMENT_TIMEOUT_SECONDS + CLOSING_SECONDS,
+      Math.ceil(installation.shutdownSeconds) + REPLACEMENT_TIMEOUT_SECONDS + CLOSE_TIMEOUT_MS / 1_000,
     securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" as const } },
     ...(imagePullSecrets.length > 0 && {
       imagePullSecrets: imagePullSecrets.map((name) => ({ name })),
