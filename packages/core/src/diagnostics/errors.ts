@@ -167,3 +167,6 @@ export function toJsonPointer(...keys: readonly (string | number)[]): string {
 export function isError(value: unknown): value is Error {
   return value instanceof Error || Error.isError(value);
 }
+
+/** Ends each message about a feature that needs a cluster. */
+export const ADD_CLUSTER_ADVICE = "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";

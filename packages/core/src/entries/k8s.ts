@@ -36,5 +36,12 @@ export {
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
 export { parseResourceKey, type ResourceParts, splitResourceKey, toApiVersion } from "../k8s/resource.ts";
 export { findResourceIssue, listOperations, type ResourceIssue, SHORT_NAMES } from "../k8s/resource-issues.ts";
-export { type AnyRule, getAttributes, includesValue, matchesResource, matchesRule } from "../k8s/rule.ts";
+export {
+  type AnyRule,
+  DEFAULT_TIMEOUT_SECONDS,
+  getAttributes,
+  includesValue,
+  matchesResource,
+  matchesRule,
+} from "../k8s/rule.ts";
 export { findWorkload, type Workload } from "../k8s/workload.ts";

@@ -22,6 +22,9 @@ export interface Rule {
  */
 export type SideEffects = "None" | "NoneOnDryRun";
 
+/** Kubernetes' default for a webhook's `timeoutSeconds`, and ours. @internal */
+export const DEFAULT_TIMEOUT_SECONDS = 10;
+
 /**
  * The attributes of a request that decide whether a webhook rule matches, such as the operation and the resource.
  * @internal

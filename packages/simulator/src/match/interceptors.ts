@@ -6,14 +6,14 @@ import {
   asString,
   asStringMap,
   asStrings,
+  DEFAULT_TIMEOUT_SECONDS,
   getPath,
   isRecord,
 } from "@gatewright/core/k8s";
 import { type Selector, toSelector } from "../objects/label-selector.ts";
 import type { SourceObject } from "../objects/source-object.ts";
 
-// The API server's defaults.
-const DEFAULT_TIMEOUT_SECONDS = 10;
+// The API server's default.
 const DEFAULT_SERVICE_PORT = 443;
 
 /** Ends the name of the webhook with which a server checks its registration. That webhook receives only this check. */

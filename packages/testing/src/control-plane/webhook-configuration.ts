@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { WebhookEndpoint } from "@gatewright/core";
 import type { Phase } from "@gatewright/core/config";
-import { matchesRule } from "@gatewright/core/k8s";
+import { DEFAULT_TIMEOUT_SECONDS, matchesRule } from "@gatewright/core/k8s";
 import { webhookConfigurations } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 
@@ -119,7 +119,7 @@ function toEndpoint(entry: WebhookEntry): WebhookEndpoint {
     plugins: [],
     failurePolicy: "Fail",
     sideEffects: "None",
-    timeoutSeconds: 10,
+    timeoutSeconds: DEFAULT_TIMEOUT_SECONDS,
     ...excludeProbe(entry),
   };
 }

@@ -1,3 +1,4 @@
+import { DEFAULT_TIMEOUT_SECONDS } from "@gatewright/core/k8s";
 import { indexInterceptors } from "../candidates.ts";
 import { type Check, type CheckContext, createProblem, GOOD_PRACTICES } from "../check.ts";
 import { getUser } from "../outage/scenarios.ts";
@@ -10,8 +11,6 @@ import { listNamedResources } from "./find-rule.ts";
  * (`requestTimeoutUpperBound`).
  */
 const REQUEST_TIMEOUT_SECONDS = 34;
-/** Kubernetes' default for a webhook's `timeoutSeconds`. */
-const DEFAULT_TIMEOUT_SECONDS = 10;
 
 /** Returns example write requests for common resources, and for the resources in webhook rules. */
 function listExampleWrites({ webhooks, objects }: CheckContext): Request[] {
