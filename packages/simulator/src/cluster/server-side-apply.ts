@@ -1,4 +1,4 @@
-import { isRecord } from "@gatewright/core/k8s";
+import { asArray, asObject, isRecord } from "@gatewright/core/k8s";
 
 /**
  * Returns the result of a server-side apply of `desired` to `live`. Removes the fields that the same field manager set
@@ -14,13 +14,10 @@ export function mergeApplied<T extends object>(live: T, lastApplied: object | un
     const liveValue = merged.get(key);
     const lastValue = previous.get(key);
     if (isRecord(value)) {
-      merged.set(
-        key,
-        mergeApplied(isRecord(liveValue) ? liveValue : {}, isRecord(lastValue) ? lastValue : undefined, value),
-      );
+      merged.set(key, mergeApplied(asObject(liveValue), asObject(lastValue), value));
     } else if (key === "finalizers" && Array.isArray(liveValue) && Array.isArray(value)) {
       // Finalizers are a set, so keep those that other clients have added.
-      const owned = new Set<unknown>(Array.isArray(lastValue) ? lastValue : []);
+      const owned = new Set(asArray(lastValue));
       const kept: unknown[] = liveValue.filter((item) => !owned.has(item));
       merged.set(key, [...new Set([...kept, ...(value as unknown[])])]);
     } else {

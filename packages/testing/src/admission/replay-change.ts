@@ -1,4 +1,4 @@
-import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { asArray, asObject, getPath, isEqualData, isRecord } from "@gatewright/core/k8s";
 
 /**
  * Replays a webhook's change on the object that the author has written, so that the result has no default values.
@@ -8,14 +8,11 @@ import { isEqualData, isRecord } from "@gatewright/core/k8s";
  */
 export function replayChange(written: unknown, before: unknown, after: unknown): unknown {
   if (isEqualData(before, after)) return written;
-  if (Array.isArray(before) && Array.isArray(after)) {
-    return replayListChange(Array.isArray(written) ? written : [], before, after);
-  }
+  if (Array.isArray(before) && Array.isArray(after)) return replayListChange(asArray(written), before, after);
   if (!isRecord(before) || !isRecord(after)) return after;
-  const fields = new Map(Object.entries(isRecord(written) ? written : {}));
-  const get = (record: Record<string, unknown>, key: string) => (Object.hasOwn(record, key) ? record[key] : undefined);
+  const fields = new Map(Object.entries(asObject(written)));
   for (const key of Object.keys({ ...before, ...after })) {
-    fields.set(key, replayChange(fields.get(key), get(before, key), get(after, key)));
+    fields.set(key, replayChange(fields.get(key), getPath(before, key), getPath(after, key)));
   }
   // Drop a Secret's `stringData`. It's already merged into `data`, and would overwrite the webhook's change.
   if (after["kind"] === "Secret" && !isEqualData(before["data"], after["data"])) {
@@ -25,7 +22,7 @@ export function replayChange(written: unknown, before: unknown, after: unknown):
   return Object.fromEntries([...fields].filter(([, value]) => value !== undefined));
 }
 
-function replayListChange(written: unknown[], before: unknown[], after: unknown[]): unknown[] {
+function replayListChange(written: readonly unknown[], before: unknown[], after: unknown[]): unknown[] {
   const afterToBefore = matchItems(after, before);
   const beforeToWritten = matchItems(before, written);
   return after.flatMap((item, index) => {

@@ -31,7 +31,7 @@ export type RegistrationState = {
 /** A log line that says why a conversion webhook isn't registered, or doesn't work. */
 type ConversionProblem = Readonly<Record<"time" | "crd" | "msg" | "reason", string> & { level: number }>;
 
-type Finding = { readonly kind: "denials" | "errors" | "ignoredErrors"; readonly plugin: string };
+export type Finding = { readonly kind: "denials" | "errors" | "ignoredErrors"; readonly plugin: string };
 
 export const isFailure = ({ state }: RegistrationState): boolean => state === "failed";
 
