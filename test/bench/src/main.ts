@@ -39,7 +39,7 @@ const SECTIONS = {
   example: "peak memory of the example server",
   overload: "load shedding and probes under overload",
   "api-server": "latency through a real kube-apiserver",
-  tools: "CPU time and peak memory of --help, review, types, doctor and PluginTester; requires GNU time",
+  tools: "CPU time and peak memory of --help, review, manifests, types, doctor and PluginTester; requires GNU time",
 };
 
 type Section = keyof typeof SECTIONS;

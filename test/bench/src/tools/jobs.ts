@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { getPeerFolder } from "../peers/install.ts";
 import { writeDoctorInput } from "./doctor-input.ts";
 import type { Measurement } from "./measure-process.ts";
-import { writeReviewInput } from "./review-input.ts";
+import { writeConfig, writePod, writeReviewInput } from "./review-input.ts";
 import { writeTesterSuite } from "./tester-suite.ts";
 import { writeTypesInput } from "./types-input.ts";
 
@@ -21,12 +21,16 @@ export interface PreparedJob {
 
 export interface Job {
   readonly name: string;
+  /** How often each tool runs in a round. Single runs of a short job vary by more than a tenth. @default 1 */
+  readonly runsPerRound?: number;
   /** Writes the input into an empty folder, in which the commands then run. */
   prepare(folder: string): PreparedJob;
 }
 
 export const JOBS: readonly Job[] = [
   { name: "help", prepare: prepareHelp },
+  { name: "review-pod", runsPerRound: 5, prepare: preparePodReview },
+  { name: "manifests", runsPerRound: 5, prepare: prepareManifests },
   ...createJobs("review", [10, 1000, 10_000], prepareReview),
   ...createJobs("types", [1, 10, 100], prepareTypes),
   ...createJobs("doctor", [20, 200], prepareDoctor),
@@ -44,6 +48,27 @@ function toCommand(checkout: string, ...args: string[]): string[] {
 function prepareHelp(): PreparedJob {
   return {
     toRun: (checkout) => ({ command: toCommand(checkout, "--help"), isComplete: ({ exitCode }) => exitCode === 0 }),
+  };
+}
+
+function preparePodReview(folder: string): PreparedJob {
+  writeConfig(folder);
+  writePod(folder);
+  return {
+    toRun: (checkout) => ({
+      command: toCommand(checkout, "review", "pod.yaml"),
+      isComplete: ({ stdout }) => stdout.includes("1 object: 1 denied"),
+    }),
+  };
+}
+
+function prepareManifests(folder: string): PreparedJob {
+  writeConfig(folder);
+  return {
+    toRun: (checkout) => ({
+      command: toCommand(checkout, "manifests"),
+      isComplete: ({ exitCode, stdout }) => exitCode === 0 && stdout.includes("kind: Deployment"),
+    }),
   };
 }
 

@@ -25,6 +25,19 @@ interface App {
   readonly random: Random;
 }
 
+/** Writes `gatewright.yaml` with four policies. */
+export function writeConfig(folder: string): void {
+  const webhooks = { "policies.example.com": { podTemplates: "deny", plugins: PLUGINS } };
+  const deployment = { image: "registry.example.com/gatewright:1" };
+  writeFileSync(join(folder, "gatewright.yaml"), stringify({ deployment, webhooks }));
+}
+
+/** Writes `pod.yaml` with a Pod that violates one rule. */
+export function writePod(folder: string): void {
+  const pod = createPod({ name: "cart", team: "shop", violation: "label", random: createRandom(1) });
+  writeFileSync(join(folder, "pod.yaml"), stringify(pod));
+}
+
 /**
  * Writes `gatewright.yaml` and the folder `manifests`, in which four of ten objects are workloads.
  *
@@ -32,9 +45,8 @@ interface App {
  */
 export function writeReviewInput(folder: string, count: number): number {
   const random = createRandom(count);
-  const webhooks = { "policies.example.com": { podTemplates: "deny", plugins: PLUGINS } };
   mkdirSync(join(folder, "manifests"), { recursive: true });
-  writeFileSync(join(folder, "gatewright.yaml"), stringify({ webhooks }));
+  writeConfig(folder);
   let workloads = 0;
   let violations = 0;
   for (let file = 0; file < count / OBJECTS_PER_FILE; file++) {

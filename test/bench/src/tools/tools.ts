@@ -2,11 +2,11 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { formatTable } from "../markdown.ts";
 import { type OtherCheckout, REPOSITORY } from "../other-checkout.ts";
-import { formatMedianAndRange, median } from "../statistics.ts";
+import { estimateRatio, formatEstimate, formatMedianAndRange, median } from "../statistics.ts";
 import { JOBS, type Job, type Run } from "./jobs.ts";
 import { measureProcess, type Usage } from "./measure-process.ts";
 
-/** A job starts no further round after this much CPU time, so that the large ones don't take minutes each. */
+/** A job stops after this much CPU time for each run of a round, so that the large ones don't take minutes each. */
 const SECONDS_PER_JOB = 10;
 
 export interface ToolsOptions {
@@ -38,10 +38,10 @@ export async function benchTools(folder: string, options: ToolsOptions): Promise
   const header = [
     "Job",
     "Tool",
-    "Rounds",
+    "Runs",
     "CPU time (s)",
     "Peak memory (MiB)",
-    "Gatewright / tool: CPU time",
+    "Gatewright / tool: CPU time (90 % confidence)",
     "Memory",
   ];
   return formatTable("Command-line tools", header, rows);
@@ -53,9 +53,11 @@ async function measureJob(job: Job, folder: string, { other, peers, rounds }: To
   const variants: Variant[] = [{ name: "Gatewright", run: await toRun(REPOSITORY), samples: [] }];
   if (other) variants.push({ name: other.name, run: await toRun(other.folder), samples: [] });
   if (peers && peer) variants.push({ name: peer.name, run: peer, samples: [] });
+  const { runsPerRound = 1 } = job;
   let seconds = 0;
-  for (let round = 0; round < rounds && seconds < SECONDS_PER_JOB; round++) {
-    for (const { name, run, samples } of variants) {
+  for (let turn = 0; turn < rounds * runsPerRound && seconds < SECONDS_PER_JOB * runsPerRound; turn++) {
+    // Reverse every other turn, so that no tool always runs first.
+    for (const { name, run, samples } of turn % 2 === 0 ? variants : variants.toReversed()) {
       const measurement = measureProcess(run.command, folder);
       if (!run.isComplete(measurement)) {
         const output = `${measurement.stdout.slice(-1000)}${measurement.stderr.slice(-1000)}`;
@@ -72,18 +74,20 @@ function toRows(job: Job, variants: readonly Variant[]): string[][] {
   const ours = variants[0]?.samples ?? [];
   return variants.map(({ name, samples }) => {
     const getValues = (key: keyof Usage) => samples.map((sample) => sample[key]);
-    const formatRatio = (key: keyof Usage) =>
-      samples === ours
-        ? ""
-        : median(ours.map((sample, round) => sample[key] / (samples[round] as Usage)[key])).toFixed(2);
+    // Each run is a new process, so each pair of runs is an independent round.
+    const getRatio = (key: keyof Usage) =>
+      estimateRatio(
+        ours.map((sample) => [sample[key]]),
+        samples.map((sample) => [sample[key]]),
+      );
     return [
       job.name,
       name,
       String(samples.length),
       formatMedianAndRange(getValues("seconds")),
       median(getValues("mebibytes")).toFixed(0),
-      formatRatio("seconds"),
-      formatRatio("mebibytes"),
+      samples === ours ? "" : formatEstimate(getRatio("seconds")),
+      samples === ours ? "" : getRatio("mebibytes").median.toFixed(2),
     ];
   });
 }
