@@ -1,0 +1,16 @@
+// A named import of `enableCompileCache` would be a SyntaxError in an old Node.js, before its version is checked.
+import nodeModule from "node:module";
+import { fileURLToPath } from "node:url";
+
+// Node's default is in the temporary directory, where another user could plant code. Whoever can write here can also
+// change this package, and the cache is deleted with it. If the directory can't be created, Node runs without a cache.
+const DIRECTORY = fileURLToPath(new URL("../node_modules/.cache/compile", import.meta.url));
+
+/** Caches the bytecode of the modules that this process imports from now on. Child processes aren't affected. */
+export function enableCompileCache(env: NodeJS.ProcessEnv): void {
+  // A CI job starts with an empty cache, and filling it costs more than one later run saves.
+  if (env["CI"]) return;
+  // V8 reports less precise coverage for functions from the cache.
+  if (env["NODE_V8_COVERAGE"]) return;
+  nodeModule.enableCompileCache?.(DIRECTORY);
+}
