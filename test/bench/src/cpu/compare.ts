@@ -5,7 +5,13 @@ import { getSamples, type Load, type MeasureOptions, measure, type Result } from
 import type { Scenario } from "./scenarios.ts";
 import { createGatewrightVariant, type Variant } from "./variants.ts";
 
-const LOADS: readonly Load[] = reviewSizes.map((size) => ({ ...size, clients: 16, turnSeconds: 0.1 }));
+// A turn is long enough to include its share of minor garbage collections.
+const LOADS: readonly Load[] = reviewSizes.map((size) => ({
+  ...size,
+  clients: 16,
+  turnSeconds: 0.2,
+  isConcurrent: true,
+}));
 
 /**
  * Compares the CPU time and the peak memory of Gatewright with those of other servers, and with a second copy of

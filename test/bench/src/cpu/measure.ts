@@ -1,5 +1,5 @@
 import type { Certificate } from "../certificate.ts";
-import { type Clients, createClients } from "../load.ts";
+import { type Clients, createClients, type LoadLimit } from "../load.ts";
 import { moveToLoadCore, type ServerProcess } from "../server-process.ts";
 import { checkServer } from "./check-server.ts";
 import type { Scenario } from "./scenarios.ts";
@@ -19,14 +19,20 @@ export interface Load {
   readonly name: string;
   readonly body: string;
   readonly clients: number;
-  /** How long one server gets the load before it's the next one's turn. */
+  /** Each server's share of one turn. */
   readonly turnSeconds: number;
+  /**
+   * Loads all servers at once, so that the kernel switches between them every few milliseconds. That's best for CPU
+   * time, because a virtual machine's speed can change by a quarter within 0.1 s. Throughput needs a whole core.
+   */
+  readonly isConcurrent: boolean;
 }
 
 export interface Turn {
   readonly reviews: number;
   readonly seconds: number;
   readonly serverCpuSeconds: number;
+  /** The CPU time of the load generator, for all servers that get their load at once. */
   readonly loadCpuSeconds: number;
 }
 
@@ -45,14 +51,21 @@ interface Target {
   readonly result: Result;
 }
 
+interface ConnectedTarget extends Target {
+  readonly clients: Clients;
+}
+
 export const FIRST_PORT = 19_443;
+
+/** The servers warm up in lockstep, because V8 shrinks the heap of a process that waits long for the others. */
+const WARM_UP_STEPS = 20;
 
 /** The share of additional turns that is discarded, while the heap and the JIT compiler adapt to a new load. */
 const SETTLING_SHARE = 0.25;
 
 /**
  * Measures servers under full load. Each round starts new processes, because two processes of one program differ in
- * speed. Within a round, the servers take short turns, because a machine's speed keeps changing.
+ * speed. A round has many short turns, so that a median can leave out bursts of the JIT compiler.
  */
 export async function measure(
   scenario: Scenario,
@@ -68,7 +81,7 @@ export async function measure(
     log(
       `${scenario.title}, round ${round} of ${rounds}: ${participants.map(({ variant }) => variant.name).join(", ")}`,
     );
-    // Start them together, because V8 shrinks the heap of a process that waits for the others.
+    // Start them together, so that none is idle for longer than the others.
     const starting = participants.map(({ variant }, index) =>
       variant.start({ ...certificate, scenario, port: FIRST_PORT + index, hashSeed: round }),
     );
@@ -79,8 +92,15 @@ export async function measure(
         result: participants[index] as Result,
       }));
       for (const { url, result } of targets) await checkServer(url, result.variant, scenario);
-      if (options.warmUp) await Promise.all(targets.map((target) => warmUp(target, loads[0] as Load)));
-      for (const load of loads) await takeTurns(targets, load, options.seconds / loads.length);
+      for (const load of loads) {
+        using stack = new DisposableStack();
+        const connected = targets.map((target) => ({
+          ...target,
+          clients: stack.use(createClients(target.url, load.clients)),
+        }));
+        if (options.warmUp && load === loads[0]) await warmUp(connected, load);
+        await measureLoad(connected, load, options.seconds / loads.length);
+      }
       for (const { result, server } of targets) result.megabytes.push(server.peakMegabytes());
     } finally {
       await Promise.allSettled(starting.map(async (server) => (await server).stop()));
@@ -89,34 +109,37 @@ export async function measure(
   return results;
 }
 
-async function warmUp({ url, result }: Target, load: Load): Promise<void> {
-  using clients = createClients(url, load.clients);
-  await clients.send(load.body, { reviews: result.variant.warmUpReviews });
+async function warmUp(targets: readonly ConnectedTarget[], { body }: Load): Promise<void> {
+  for (let step = 0; step < WARM_UP_STEPS; step++) {
+    await Promise.all(
+      targets.map(({ clients, result }) =>
+        clients.send(body, { reviews: result.variant.warmUpReviews / WARM_UP_STEPS }),
+      ),
+    );
+  }
 }
 
 /** Sends each server the load for this many seconds, and adds a round of turns to its result. */
-async function takeTurns(targets: readonly Target[], load: Load, seconds: number): Promise<void> {
-  using connected = new DisposableStack();
-  const players = targets.map((target) => ({
-    ...target,
-    clients: connected.use(createClients(target.url, load.clients)),
-    turns: [] as Turn[],
-  }));
+async function measureLoad(targets: readonly ConnectedTarget[], load: Load, seconds: number): Promise<void> {
+  const turns = new Map(targets.map((target) => [target, [] as Turn[]]));
+  const groups = load.isConcurrent ? [targets] : targets.map((target) => [target]);
   const measuredTurns = Math.ceil(seconds / load.turnSeconds);
   for (let turn = 0; turn < measuredTurns * (1 + SETTLING_SHARE); turn++) {
-    // Alternate the order, so that no server always follows the same one.
-    for (const { server, clients, turns } of turn % 2 === 0 ? players : players.toReversed()) {
-      turns.push(await measureTurn(server, clients, load));
+    for (const group of groups) {
+      const limit = { seconds: load.turnSeconds * group.length };
+      await Promise.all(
+        group.map(async (target) => turns.get(target)?.push(await measureTurn(target, load.body, limit))),
+      );
     }
   }
-  for (const { result, turns } of players) (result.turns[load.name] ??= []).push(turns.slice(-measuredTurns));
+  for (const [{ result }, round] of turns) (result.turns[load.name] ??= []).push(round.slice(-measuredTurns));
 }
 
-async function measureTurn(server: ServerProcess, clients: Clients, { body, turnSeconds }: Load): Promise<Turn> {
+async function measureTurn({ server, clients }: ConnectedTarget, body: string, limit: LoadLimit): Promise<Turn> {
   const serverCpuBefore = server.cpuSeconds();
   const loadCpuBefore = process.cpuUsage();
   const startedAt = performance.now();
-  const reviews = await clients.send(body, { seconds: turnSeconds });
+  const reviews = await clients.send(body, limit);
   const seconds = (performance.now() - startedAt) / 1_000;
   const { user, system } = process.cpuUsage(loadCpuBefore);
   const serverCpuSeconds = server.cpuSeconds() - serverCpuBefore;

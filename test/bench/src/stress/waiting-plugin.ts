@@ -15,6 +15,7 @@ const LOADS: readonly Load[] = [100, 300].map((clients) => ({
   body: SMALL_REVIEW,
   clients,
   turnSeconds: 1,
+  isConcurrent: false,
 }));
 
 const NOTE = `The wait limits each client to 50 reviews/s. The last columns show the use of one core: close to 100 %, that process
