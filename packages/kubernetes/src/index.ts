@@ -19,5 +19,5 @@ export {
   registrationPolicyRules,
   splitLeaseRules,
 } from "./rbac.ts";
-export type { RegisterWebhooksOptions } from "./registration/registration-settings.ts";
+export { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration/registration-settings.ts";
 export { registerWebhooks } from "./replica/register-webhooks.ts";

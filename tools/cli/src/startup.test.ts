@@ -44,8 +44,15 @@ describe("startup of gatewright", () => {
     expect(imports.filter((name) => name.startsWith("@gatewright/core"))).to.deep.equal([]);
   });
 
-  it("reviews a Pod without loading a server's libraries or the Kubernetes client", () => {
-    const unused = ["koa", "pino", "@peculiar/x509", "@kubernetes/client-node", "undici"];
+  it("reviews a Pod without loading the registration, a server's libraries or the Kubernetes client", () => {
+    const unused = [
+      "koa",
+      "pino",
+      "@peculiar/x509",
+      "@kubernetes/client-node",
+      "undici",
+      "@gatewright/kubernetes/registration",
+    ];
     const imports = listImports("review", "pod.yaml");
     expect(imports).to.include("@gatewright/core/review");
     expect(unused.filter((name) => imports.includes(name))).to.deep.equal([]);

@@ -1,12 +1,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createServer, type Server } from "@gatewright/core";
-import { connectCluster, registerWebhooks } from "@gatewright/kubernetes";
-import {
-  createReachabilityEndpoint,
-  registerManually,
-  resolveRegistrationSettings,
-} from "@gatewright/kubernetes/registration";
+import { connectCluster, registerWebhooks, resolveRegistrationSettings } from "@gatewright/kubernetes";
+import { createReachabilityEndpoint, registerManually } from "@gatewright/kubernetes/registration";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { createRecordingLogger } from "../../../../packages/core/test/log-recorder.ts";

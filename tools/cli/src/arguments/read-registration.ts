@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { ConfigurationError, describeServer } from "@gatewright/core";
+import { resolveRegistrationSettings } from "@gatewright/kubernetes";
 import {
   createReachabilityEndpoint,
   type DesiredRegistration,
   findForbiddenExclusions,
-  resolveRegistrationSettings,
 } from "@gatewright/kubernetes/registration";
 import { type InspectedConfigFile, inspectConfigFile } from "@gatewright/server/config";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -1,6 +1,5 @@
 import { describeServer } from "@gatewright/core";
-import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
-import { resolveRegistrationSettings } from "@gatewright/kubernetes/registration";
+import { resolveRegistrationSettings, type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { getServerIdentity } from "../arguments/cluster.ts";
 

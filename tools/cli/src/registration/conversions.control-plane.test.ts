@@ -7,14 +7,10 @@ import {
   connectCluster,
   registerWebhooks,
   registrationPolicyRules,
+  resolveRegistrationSettings,
   selfManagedCertificate,
 } from "@gatewright/kubernetes";
-import {
-  CRDS,
-  createReachabilityEndpoint,
-  type LiveCrd,
-  resolveRegistrationSettings,
-} from "@gatewright/kubernetes/registration";
+import { CRDS, createReachabilityEndpoint, type LiveCrd } from "@gatewright/kubernetes/registration";
 import { startTcpProxy, type TcpProxy } from "@gatewright/test-helpers";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
