@@ -4,10 +4,10 @@ import { describeError, formatCause } from "../diagnostics/format-cause.ts";
 import { withSafeMessage } from "../diagnostics/redact-error.ts";
 import { watchPluginCode } from "../diagnostics/watch-code.ts";
 import { createPluginMetrics } from "../features/telemetry/plugin-metrics.ts";
-import { CLOSE_TIMEOUT_MS } from "../http/shutdown.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { type GuardedPlugin, toLoggableError } from "../webhook/running-plugin.ts";
+import { CLOSE_TIMEOUT_MS } from "./shutdown.ts";
 
 /** What the `setup` of each plugin has returned, in the order of the calls. */
 export type PluginStates = ReadonlyMap<GuardedPlugin, unknown>;

@@ -2,8 +2,8 @@ import { ConfigurationError, GatewrightError } from "../diagnostics/errors.ts";
 import type { Logger } from "../diagnostics/logger.ts";
 import { assertSupportedNode } from "../diagnostics/node-version.ts";
 import { handleUncaughtErrors } from "../features/guards/uncaught-errors.ts";
-import { DEFAULT_GRACE_SECONDS } from "../http/shutdown.ts";
 import type { ServerOptions } from "./options.ts";
+import { DEFAULT_GRACE_SECONDS } from "./shutdown.ts";
 import type { Server } from "./start-server.ts";
 
 /** How long the process gets to exit by itself after the server has closed, or has failed to start. */

@@ -15,13 +15,13 @@ import { listenForMetrics } from "../features/telemetry/metrics-listener.ts";
 import { createMetrics, type Metrics } from "../features/telemetry/server-metrics.ts";
 import { createAdmissionRoute } from "../http/admission-route.ts";
 import type { Route } from "../http/route-runner.ts";
-import { closeNow } from "../http/shutdown.ts";
 import { isDryRun } from "../k8s/dry-run.ts";
 import type { Reviewer } from "../review/reviewer.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { addServerLayers } from "./compose-layers.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
 import { type Pipeline, startPipeline } from "./pipeline.ts";
+import { closeNow } from "./shutdown.ts";
 import { validateOptions } from "./validate-options.ts";
 
 /** The running plugins, and the functions that review the requests of each webhook. */

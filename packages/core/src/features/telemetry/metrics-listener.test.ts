@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { plugin } from "../../../test/reviews.ts";
 import { getPlain, useServers } from "../../../test/servers.ts";
-import { closeNow } from "../../http/shutdown.ts";
+import { closeNow } from "../../server/shutdown.ts";
 import { listenForMetrics } from "./metrics-listener.ts";
 
 describe("listenForMetrics(registry, address, onError): Promise<Server>", () => {
