@@ -2,7 +2,7 @@ import { clone } from "../json/clone.ts";
 import type { IntegerDigits } from "../json/exact-integers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
-import { getAttributes, matchesAnyRule, matchesRule } from "../k8s/rule.ts";
+import { DEFAULT_TIMEOUT_SECONDS, getAttributes, matchesAnyRule, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
 import { type Phase, toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
@@ -14,8 +14,6 @@ import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
 import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
 import { validate } from "./validate.ts";
 import { findVersionMismatches } from "./version-mismatch.ts";
-
-const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** The time limit of one review, and what `decodeReview` has found out about its request. @internal */
 export interface ReviewOptions {
@@ -154,7 +152,7 @@ function createReviewer(
 
   async function review(received: AdmissionRequest, options: ReviewOptions = {}): Promise<Outcome> {
     const {
-      timeoutMs = DEFAULT_TIMEOUT_MS,
+      timeoutMs = DEFAULT_TIMEOUT_SECONDS * 1_000,
       digits,
       tooComplex,
       scheduler,

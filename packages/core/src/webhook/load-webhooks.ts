@@ -2,6 +2,7 @@ import { ConfigurationError, createIssue, type LocatedIssue, toJsonPointer } fro
 import { type Logger, silentLogger } from "../diagnostics/logger.ts";
 import { watchPluginCode } from "../diagnostics/watch-code.ts";
 import { isRecord } from "../json/values.ts";
+import { DEFAULT_TIMEOUT_SECONDS } from "../k8s/rule.ts";
 import { validateSchema } from "../plugin/config/validate-schema.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 import { runCheck } from "../plugin/run-check.ts";
@@ -91,7 +92,7 @@ async function loadWebhook(
     podTemplates,
     exceptions = [],
     failurePolicy,
-    timeoutSeconds = 10,
+    timeoutSeconds = DEFAULT_TIMEOUT_SECONDS,
     paths,
     [CONFIGURED_PLUGINS]: configuredCount = listed.length,
     ...otherOptions

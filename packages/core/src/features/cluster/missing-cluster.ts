@@ -1,4 +1,4 @@
-import { createIssue, type LocatedIssue, toJsonPointer } from "../../diagnostics/errors.ts";
+import { ADD_CLUSTER_ADVICE, createIssue, type LocatedIssue, toJsonPointer } from "../../diagnostics/errors.ts";
 import type { LoadedWebhook } from "../../webhook/loaded-plugin.ts";
 
 /**
@@ -11,9 +11,7 @@ export function findMissingClusterIssues(webhooks: readonly LoadedWebhook[]): Lo
     webhook.plugins.flatMap(({ name, access }, index) => {
       const resources = [...new Set([...access.reads.keys(), ...access.writes.keys()])];
       if (resources.length === 0) return [];
-      const message =
-        `plugin "${name}" needs a cluster for ${resources.join(", ")}: ` +
-        "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";
+      const message = `plugin "${name}" needs a cluster for ${resources.join(", ")}: ${ADD_CLUSTER_ADVICE}`;
       return createIssue(toJsonPointer("webhooks", webhook.name, "plugins", index), message);
     }),
   );

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { getHeapStatistics } from "node:v8";
 import type { Registry } from "@prometheus-io/client";
-import { ConfigurationError, GatewrightError } from "../../diagnostics/errors.ts";
+import { ADD_CLUSTER_ADVICE, ConfigurationError, GatewrightError } from "../../diagnostics/errors.ts";
 import type { Logger } from "../../diagnostics/logger.ts";
 import type { ClusterAccess } from "../../plugin/cluster.ts";
 import type { ClusterConnection } from "../../plugin/connection.ts";
@@ -151,9 +151,7 @@ export function shareConnection(source: ClusterSource | undefined): LazyConnecti
   return {
     async connection() {
       if (source === undefined) {
-        const message =
-          "a certificate in a Secret and a registration need a cluster: " +
-          "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";
+        const message = `a certificate in a Secret and a registration need a cluster: ${ADD_CLUSTER_ADVICE}`;
         throw new GatewrightError("GW_CLUSTER_CONFIG", message);
       }
       return (connecting ??= connect(source).catch((error: unknown) => {

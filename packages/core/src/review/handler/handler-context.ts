@@ -1,4 +1,4 @@
-import { GatewrightError } from "../../diagnostics/errors.ts";
+import { ADD_CLUSTER_ADVICE, GatewrightError } from "../../diagnostics/errors.ts";
 import type { AdmissionRequest, UserInfo } from "../../k8s/admission-review.ts";
 import { reviewAccess, toAccessReviewSpec } from "../../plugin/access-review.ts";
 import type { ReviewContext } from "../../plugin/define-plugin.ts";
@@ -146,9 +146,7 @@ function checkAccess(
   const spec = toAccessReviewSpec(action, userInfo);
   const { connect } = plugin;
   if (connect === undefined) {
-    const message =
-      `plugin "${plugin.name}" needs a cluster for can(): ` +
-      "add cluster: {} to defineConfig() from @gatewright/server, or to gatewright.yaml";
+    const message = `plugin "${plugin.name}" needs a cluster for can(): ${ADD_CLUSTER_ADVICE}`;
     throw new GatewrightError("GW_CLUSTER_CONFIG", message);
   }
   const options = { signal, plugin: plugin.name };
