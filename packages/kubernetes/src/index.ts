@@ -19,5 +19,9 @@ export {
   registrationPolicyRules,
   splitLeaseRules,
 } from "./rbac.ts";
-export { type RegisterWebhooksOptions, resolveRegistrationSettings } from "./registration/registration-settings.ts";
+export {
+  type RegisterWebhooksOptions,
+  type RegistrationSettings,
+  resolveRegistrationSettings,
+} from "./registration/registration-settings.ts";
 export { registerWebhooks } from "./replica/register-webhooks.ts";

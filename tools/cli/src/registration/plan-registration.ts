@@ -1,5 +1,6 @@
 import { dirname, join, resolve } from "node:path";
-import type { DesiredRegistration, RegistrationSettings } from "@gatewright/kubernetes/registration";
+import type { RegistrationSettings } from "@gatewright/kubernetes";
+import type { DesiredRegistration } from "@gatewright/kubernetes/registration";
 import { hashSources, type InspectedConfigFile } from "@gatewright/server/config";
 import { DEFAULT_PORT } from "../arguments/cluster.ts";
 import { readRegistration } from "../arguments/read-registration.ts";

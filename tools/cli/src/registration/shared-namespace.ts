@@ -1,5 +1,6 @@
 import { type ClusterConnection, type LabelSelector, matchesLabelSelector } from "@gatewright/core";
-import { belongsToInstallation, DEPLOYMENTS, type RegistrationSettings } from "@gatewright/kubernetes/registration";
+import type { RegistrationSettings } from "@gatewright/kubernetes";
+import { belongsToInstallation, DEPLOYMENTS } from "@gatewright/kubernetes/registration";
 import { selectorLabels } from "../manifests/objects/metadata.ts";
 import { listConfigurations } from "../status/read-installation.ts";
 

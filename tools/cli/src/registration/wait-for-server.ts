@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
+import type { RegistrationSettings } from "@gatewright/kubernetes";
 import {
   compareRegistration,
   createRolloutCheck,
@@ -9,7 +10,6 @@ import {
   findPersistentReachabilityError,
   isProbeRejected,
   type RegistrationComparison,
-  type RegistrationSettings,
   type Rollout,
 } from "@gatewright/kubernetes/registration";
 import { getDifferenceAdvice } from "../status/check-differences.ts";

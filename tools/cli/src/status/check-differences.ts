@@ -1,11 +1,7 @@
 import type { ClusterConnection } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
-import {
-  compareRegistration,
-  createRolloutCheck,
-  DEPLOYMENTS,
-  type RegistrationSettings,
-} from "@gatewright/kubernetes/registration";
+import type { RegistrationSettings } from "@gatewright/kubernetes";
+import { compareRegistration, createRolloutCheck, DEPLOYMENTS } from "@gatewright/kubernetes/registration";
 import { hashSources } from "@gatewright/server/config";
 import { readRegistration } from "../arguments/read-registration.ts";
 import type { Terminal } from "../terminal/terminal.ts";
