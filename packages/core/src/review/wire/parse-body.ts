@@ -4,6 +4,8 @@ import { measureJson } from "../../json/measure.ts";
 import { assertSafeToParse, type Complexity, MAX_LARGE_INTEGERS, MAX_VALUES } from "./complexity.ts";
 import { countValues, type ValueCounts } from "./count-values.ts";
 
+const NO_DIGITS: IntegerDigits = new Map();
+
 /** Returns the total size of a body's chunks, in bytes. */
 export function countBytes(chunks: readonly Buffer[]): number {
   return chunks.reduce((sum, { length }) => sum + length, 0);
@@ -36,7 +38,7 @@ export function parseBody(
   const values = counted ?? (parsed.mayHaveNumericKeys ? countValues(Buffer.concat(body)) : undefined);
 
   const writtenIntegers = parsed.largeIntegers > 0 ? countWrittenIntegers(text) : 0;
-  let digits: IntegerDigits = new Map();
+  let digits = NO_DIGITS;
   if (writtenIntegers > 0 && writtenIntegers <= MAX_LARGE_INTEGERS) {
     // Drop the first result before parsing again, because it can take 200 MB.
     review = undefined;
@@ -49,7 +51,7 @@ const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** Avoids `Buffer.concat`, whose off-heap copies trigger frequent full garbage collections under load. */
 function decodeUtf8(chunks: readonly Buffer[]): string {
-  if (chunks.length === 1) return String(chunks[0]);
+  if (chunks.length === 1) return (chunks[0] as Buffer).toString();
   return chunks.map((chunk) => utf8.decode(chunk, { stream: true })).join("") + utf8.decode();
 }
 
