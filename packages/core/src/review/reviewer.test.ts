@@ -20,6 +20,15 @@ describe("Reviewer.review(request, options)", () => {
     expect(denials.map((denial) => denial.plugin)).to.deep.equal(["other"]);
   });
 
+  it("runs a plugin once if several of its rules match", async () => {
+    const overlapping = definePlugin({
+      name: "overlapping",
+      validate: { on: { "v1/pods": ["CREATE"], "*/*/*": ["CREATE"] }, handle: (_request, { deny }) => deny("no") },
+    });
+    const { denials } = await reviewWith("validate", [overlapping(), denying("other")]);
+    expect(denials.map((denial) => denial.plugin)).to.deep.equal(["overlapping", "other"]);
+  });
+
   it("freezes all of a request from HTTP", async () => {
     const [object, oldObject] = [{ spec: { containers: [{}] } }, { spec: { containers: [{}] } }];
     const options = { dryRun: [] };

@@ -128,17 +128,17 @@ function createReviewer(
 ): Reviewer {
   const { phase } = endpoint;
   // Copy the rules, because they are frozen, and V8 reads frozen arrays several times slower.
-  const allRules = plugins.flatMap((plugin) =>
-    structuredClone(plugin[phase]?.rules ?? []).map((rule) => ({ plugin, rule })),
-  );
+  const candidates = plugins.map((plugin) => ({ plugin, rules: structuredClone(plugin[phase]?.rules ?? []) }));
   const hasExceptions = plugins.some(({ exceptions }) => exceptions.length > 0);
   const ownSelection: PluginSelection = { plugins, match: matchPlugins, reviewTemplate: own.reviewTemplate };
 
   /** Returns the plugins whose rules match a request, in their configured order, or else any version mismatches. */
   function matchPlugins(request: AdmissionRequest): MatchedPlugin[] {
     const attributes = getAttributes(request);
-    const matchedRules = allRules.filter(({ rule }) => matchesRule(rule, attributes));
-    const matched = [...new Set(matchedRules.map(({ plugin }) => plugin))];
+    const matched: MatchedPlugin[] = [];
+    for (const { plugin, rules } of candidates) {
+      if (rules.some((rule) => matchesRule(rule, attributes))) matched.push(plugin);
+    }
     return matched.length > 0 ? matched : listMismatches(request);
   }
 
