@@ -16,6 +16,8 @@ const OVERRUN_MS = 200;
 /** Caps the pause after a time slice, because the event loop of a busy application may never be idle. */
 const MAX_PAUSE_MS = 100;
 
+const STARTED = Promise.resolve();
+
 /** A request's claim on a limiter. Times are on the clock of `performance.now()`. */
 export interface Reservation {
   /** Estimated memory, in bytes. A running request can raise it through `Limiter.grow`. */
@@ -67,15 +69,15 @@ export class Limiter {
    * @throws BadRequestError with status 429 if the request can't start by `reservation.startBy`
    */
   acquire(reservation: Reservation): Promise<void> {
-    return new Promise((start, reject) => {
-      if (this.#isDraining || !this.#canStart(reservation)) {
-        this.#queue.push({ reservation, start, reject });
-        if (!this.#isDraining) void this.#drain();
-        return;
-      }
-      this.#reserve(reservation);
-      start();
+    const now = performance.now();
+    if (!this.#isDraining && this.#canStart(reservation, now)) {
+      this.#reserve(reservation, now);
       this.#renewSliceInNextTurn();
+      return STARTED;
+    }
+    return new Promise((start, reject) => {
+      this.#queue.push({ reservation, start, reject });
+      if (!this.#isDraining) void this.#drain();
     });
   }
 
@@ -99,22 +101,20 @@ export class Limiter {
     this.#usedBytes -= reservation.bytes;
     const now = performance.now();
     this.#yieldUntil = now + (now - startedAt);
-    const busyTime = getBusyTime();
+    const busyTime = getBusyTime(now);
     this.#pacer.recordFinish(busyTime);
     if (busyTime > this.#sliceEnd + OVERRUN_MS) this.#pacer.turnOn(now, busyTime);
   }
 
-  #canStart({ bytes }: Reservation): boolean {
+  #canStart({ bytes }: Reservation, now = performance.now()): boolean {
     // Without other requests, even one that exceeds the whole budget may start.
     if (this.#usedBytes > 0 && this.#usedBytes + bytes > this.#budgetBytes) return false;
-    const now = performance.now();
     const hasPreferredQueue = this.#preferred !== undefined && this.#preferred.#isDraining;
     if (hasPreferredQueue && now < this.#yieldUntil) return false;
-    return this.#pacer.canStart(now) && getBusyTime() < this.#sliceEnd;
+    return this.#pacer.canStart(now) && getBusyTime(now) < this.#sliceEnd;
   }
 
-  #reserve(reservation: Reservation): void {
-    const now = performance.now();
+  #reserve(reservation: Reservation, now: number): void {
     this.#running.set(reservation, now);
     this.#usedBytes += reservation.bytes;
     this.#pacer.recordStart(now);
@@ -151,10 +151,11 @@ export class Limiter {
   }
 
   #startNext(): void {
-    const [next] = this.#queue;
-    if (next === undefined || !this.#canStart(next.reservation)) return;
+    const next = this.#queue[0];
+    const now = performance.now();
+    if (next === undefined || !this.#canStart(next.reservation, now)) return;
     this.#queue.shift();
-    this.#reserve(next.reservation);
+    this.#reserve(next.reservation, now);
     next.start();
   }
 
@@ -181,6 +182,6 @@ async function waitUntilIdle(): Promise<void> {
 }
 
 /** Returns how long the event loop has been busy so far, in milliseconds. */
-function getBusyTime(): number {
-  return performance.now() - performance.nodeTiming.idleTime;
+function getBusyTime(now = performance.now()): number {
+  return now - performance.nodeTiming.idleTime;
 }
