@@ -46,12 +46,8 @@ export function createLogger(level: LogLevel = "info"): Logger {
     // pino's serializer logs all properties of an error, and only applies to the key `err`.
     serializers: { err: (value: unknown) => value },
     hooks: {
-      logMethod([first, ...rest]: unknown[], method) {
-        const values = rest.map((value) => mapJsonErrors(value, formatCause));
-        Reflect.apply(method, this, [
-          mapJsonErrors(isError(first) ? { err: first } : first, serializeError),
-          ...values,
-        ]);
+      logMethod(args: unknown[], method) {
+        Reflect.apply(method, this, args.map(serializeArgument));
       },
     },
   };
@@ -68,6 +64,12 @@ export function createLogger(level: LogLevel = "info"): Logger {
       return Reflect.apply(child, this, [mapJsonErrors(fields, serializeError)]) as Logger;
     },
   });
+}
+
+/** Replaces the errors in an argument of a log method. Only the first one can have fields, and the others become text. */
+function serializeArgument(value: unknown, index: number): unknown {
+  if (index > 0) return mapJsonErrors(value, formatCause);
+  return mapJsonErrors(isError(value) ? { err: value } : value, serializeError);
 }
 
 /** Returns the log fields of an error, with the stacks of its causes in `stack`. */

@@ -10,8 +10,10 @@ import type { Outcome } from "../../review/outcome.ts";
 export function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, milliseconds: number): void {
   const level = getLevel(request, outcome);
   if (log.isLevelEnabled?.(level) === false) return;
-  const { message, ...details } = describeOutcome(outcome);
-  log[level](Object.assign(describeRequest(request), { ms: Math.round(milliseconds * 100) / 100 }, details), message);
+  const fields = describeRequest(request);
+  fields["ms"] = Math.round(milliseconds * 100) / 100;
+  const { message, details } = describeOutcome(outcome);
+  log[level](Object.assign(fields, details), message);
 }
 
 /** Changes in dry runs stay at `debug`, because GitOps controllers repeat them for each object every few minutes. */
@@ -21,24 +23,25 @@ function getLevel({ dryRun }: AdmissionRequest, { kind, patch, unenforced }: Out
   return kind === "deny" || isChanged || unenforced.length > 0 ? "info" : "debug";
 }
 
-function describeOutcome(outcome: Outcome): { message: string; [field: string]: unknown } {
+function describeOutcome(outcome: Outcome): { message: string; details?: object } {
   const findings = outcome.unenforced.map(({ error, ...finding }) =>
     error === undefined ? finding : { ...finding, ...describeError(error) },
   );
   const unenforced = findings.length > 0 ? findings : undefined;
   if (outcome.patch.length > 0) {
     const changes = truncate(describePatch(outcome.patch));
-    return { message: "changed", plugin: outcome.changedBy?.join(","), changes, unenforced };
+    return { message: "changed", details: { plugin: outcome.changedBy?.join(","), changes, unenforced } };
   }
   if (outcome.kind === "allow") {
     if (unenforced === undefined) return { message: "allowed" };
-    return { message: "allowed, not enforced", plugin: listPlugins(unenforced), unenforced };
+    return { message: "allowed, not enforced", details: { plugin: listPlugins(unenforced), unenforced } };
   }
   const errors = outcome.errors.map(describeError);
-  if (outcome.kind === "error") return { message: "plugin error", plugin: listPlugins(errors), errors, unenforced };
+  if (outcome.kind === "error")
+    return { message: "plugin error", details: { plugin: listPlugins(errors), errors, unenforced } };
   const denials = outcome.denials.map(({ plugin, message, field }) => ({ plugin, message, field }));
   const plugin = listPlugins([...denials, ...errors]);
-  return { message: "denied", plugin, denials, ...(errors.length > 0 && { errors }), unenforced };
+  return { message: "denied", details: { plugin, denials, ...(errors.length > 0 && { errors }), unenforced } };
 }
 
 function listPlugins(findings: readonly { readonly plugin: string }[]): string {
