@@ -91,7 +91,7 @@ export function findLastError(terminationMessage: string): string | undefined {
 /** Returns the message of a JSON error line, or a plain-text line that isn't part of a stack trace. */
 function parseError(line: string): string | undefined {
   if (!JSON_FRAGMENT.test(line)) return STACK_TRACE_LINE.test(line) ? undefined : line;
-  const [{ level = 0, msg, cause } = {}] = parseLog(line);
-  if (Number(level) < PINO_ERROR_LEVEL) return undefined;
+  const [{ level, msg, cause } = {}] = parseLog(line);
+  if (typeof level !== "number" || level < PINO_ERROR_LEVEL) return undefined;
   return [msg, asString(cause)?.split("\n")[0]].filter(Boolean).join(": ");
 }
