@@ -1,3 +1,4 @@
+import { statSync } from "node:fs";
 // A named import of `enableCompileCache` would be a SyntaxError in an old Node.js, before its version is checked.
 import nodeModule from "node:module";
 import { fileURLToPath } from "node:url";
@@ -12,5 +13,9 @@ export function enableCompileCache(env: NodeJS.ProcessEnv): void {
   if (env["CI"]) return;
   // V8 reports less precise coverage for functions from the cache.
   if (env["NODE_V8_COVERAGE"]) return;
+  // With Yarn PnP, this package has no real directory, and Node would create its virtual one in the user's project.
+  if (process.versions["pnp"]) return;
+  // After a run with sudo, or in a container, the owner could no longer delete node_modules.
+  if (process.getuid !== undefined && process.getuid() !== statSync(import.meta.dirname).uid) return;
   nodeModule.enableCompileCache?.(DIRECTORY);
 }

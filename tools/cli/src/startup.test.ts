@@ -87,6 +87,15 @@ describe("startup of gatewright", () => {
       });
     }
 
+    it("is off with Yarn PnP, where it would end up in the user's repository", () => {
+      expect(run(`${PRINT_CACHE} process.versions.pnp = "3";`, [MAIN, "--help"], {})).to.equal("none");
+    });
+
+    it("is off for another user than the package's owner, who couldn't delete it", () => {
+      const asOtherUser = "const uid = process.getuid() + 1; process.getuid = () => uid;";
+      expect(run(`${PRINT_CACHE} ${asOtherUser}`, [MAIN, "--help"], {})).to.equal("none");
+    });
+
     it("is off for a server", () => {
       expect(run(PRINT_CACHE, [MAIN, "serve", "--help"], {})).to.equal("none");
     });
