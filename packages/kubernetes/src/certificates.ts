@@ -1,5 +1,5 @@
 /** Reads and writes the Secret with a server's certificate, and finds the CAs that API servers trust, for tools. */
-export { listConversionBundles, listRegisteredBundles, type RegisteredBundle } from "./certificates/ca-bundles.ts";
+export { listConversionBundles, listRegisteredBundles } from "./certificates/ca-bundles.ts";
 export {
   decodeSecret,
   encodeSecret,
@@ -7,5 +7,5 @@ export {
   SECRETS,
   type Secret,
 } from "./certificates/certificate-secret.ts";
-export { type ClientConfig, getCalledHost } from "./configurations/called-host.ts";
+export { getCalledHost } from "./configurations/called-host.ts";
 export { getServiceHosts } from "./names.ts";

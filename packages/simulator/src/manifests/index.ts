@@ -4,13 +4,7 @@ export { toPointer } from "../objects/field-paths.ts";
 export { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
 export { type FileError, ManifestError, type Place } from "./manifest-error.ts";
 export { parseManifests } from "./parse-manifests.ts";
-export { listPodDenials, type PodDenial, withoutTemplateResults } from "./pod-denials.ts";
+export { listPodDenials, withoutTemplateResults } from "./pod-denials.ts";
 export type { Changes, NotReviewed, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
-export {
-  type OfflineReview,
-  type PodsReview,
-  type ReviewSubjectsOptions,
-  reviewSubjects,
-  type SubjectReview,
-} from "./review-subject.ts";
+export { reviewSubjects, type SubjectReview } from "./review-subject.ts";
 export { formatPatch, isUndecided, type MessageOptions, toDiff, toMessages } from "./to-messages.ts";
