@@ -7,7 +7,7 @@ const HEAP_SHARE = 0.6;
 /** The CPU and memory that one replica of the server needs according to measurements. */
 export const MEASURED_RESOURCES: Resources = {
   // From test/bench/RESULTS.md: a 4 KB review takes under 1 ms of CPU time, even on a slow machine. Under load, the
-  // server peaks at 180 to 210 MB, and the Kubernetes client adds up to 71 MB.
+  // server peaks at 150 to 200 MB, and the Kubernetes client adds up to 71 MB.
   requests: { cpu: "100m", memory: "256Mi" },
   // Enough for the worst requests beside full budgets. There is no CPU limit, because a throttled webhook slows down
   // the cluster.
