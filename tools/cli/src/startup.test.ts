@@ -44,6 +44,10 @@ describe("startup of gatewright", () => {
     expect(imports.filter((name) => name.startsWith("@gatewright/core"))).to.deep.equal([]);
   });
 
+  it("lists the policies without loading Koa", () => {
+    expect(listImports("policies")).to.include("@gatewright/core").and.not.to.include("koa");
+  }).timeout(60_000);
+
   it("reviews a Pod without loading the registration, a server's libraries or the Kubernetes client", () => {
     const unused = [
       "koa",

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordedCluster } from "../../test/recorded-cluster.ts";
@@ -60,7 +61,13 @@ describe("the request lifecycle in docs/architecture.md", () => {
       expect(kernel)
         .to.include(`review/${phase}.ts`)
         .and.deep.equal(kernelFiles.filter((file) => kernel.includes(file)));
-      expect(features).to.include("features/telemetry/metrics-and-log.ts");
+      const layers = features.filter((file) => /metrics-and-log|denial-events|isolate|code-runner/.test(file));
+      expect(layers.map((file) => basename(file, ".ts"))).to.deep.equal([
+        "metrics-and-log",
+        "denial-events",
+        "isolate",
+        "code-runner",
+      ]);
       expect(featureFiles).to.include.members(features);
     });
   }
