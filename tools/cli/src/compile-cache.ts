@@ -3,8 +3,8 @@ import { statSync } from "node:fs";
 import nodeModule from "node:module";
 import { fileURLToPath } from "node:url";
 
-// Node's default is in the temporary directory, where another user could plant code. Whoever can write here can also
-// change this package, and the cache is deleted with it. If the directory can't be created, Node runs without a cache.
+// Node's default is in the temporary directory, where another user could plant code. Writing here takes the same
+// permission as changing this package, and the cache is deleted with it. If it can't be created, Node runs without one.
 const DIRECTORY = fileURLToPath(new URL("../node_modules/.cache/compile", import.meta.url));
 
 /** Caches the bytecode of the modules that this process imports from now on. Child processes aren't affected. */
