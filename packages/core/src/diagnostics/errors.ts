@@ -16,8 +16,9 @@ export const errorCodes = {
   GW_CERTIFICATE: "A certificate or key is missing or malformed, or they do not match.",
   GW_CLUSTER_CONFIG: "The cluster connection settings are missing or invalid.",
   GW_CLUSTER: "The API server rejected a request or did not respond.",
-  GW_UNDECLARED_ACCESS: "A plugin accessed a resource that it does not declare in `reads` or `writes`.",
-  GW_DRY_RUN_WRITE: "A plugin wrote to the cluster during a dry-run request.",
+  GW_SERVICE: "A service that a plugin calls has failed.",
+  GW_UNDECLARED_ACCESS: "A plugin went beyond its `reads`, `writes` or `sideEffects`.",
+  GW_DRY_RUN_WRITE: "A plugin wrote to the cluster or to a service during a dry-run request.",
   GW_RECONCILE_ENDED: "A plugin used the cluster in `reconcile` after its server lost the Lease or was closed.",
   GW_LISTEN: "The server cannot listen on its address and port.",
   GW_BAD_REVIEW: "The request is not a valid AdmissionReview.",
@@ -97,6 +98,29 @@ export class ClusterError extends GatewrightError {
     this.status = details.status;
     this.reason = details.reason;
     this.retryAfterSeconds = details.retryAfterSeconds;
+  }
+}
+
+/** A failed call to one of a plugin's `services`. Users see `message`, so it has no URL, path or body. */
+export class ServiceError extends GatewrightError {
+  /** The name in the plugin's `services`. */
+  readonly service: string;
+  /** The HTTP status, or 0 if there was no response. */
+  readonly status: number;
+  /** No connection, a timeout, 429, 502, 503 or 504. A wrong address looks the same. @internal */
+  readonly isOutage: boolean;
+
+  /** @internal */
+  constructor(
+    service: string,
+    problem: string,
+    { status = 0, isOutage = false, cause }: { status?: number; isOutage?: boolean; cause?: unknown } = {},
+  ) {
+    super("GW_SERVICE", `service "${service}" ${problem}`, cause === undefined ? undefined : { cause });
+    this.name = "ServiceError";
+    this.service = service;
+    this.status = status;
+    this.isOutage = isOutage;
   }
 }
 

@@ -75,7 +75,9 @@ export function reportUnenforced(
   if (error !== undefined) {
     const message = isTemplateUnchecked
       ? `did not check the Pod template, because the mutator "${error.plugin}" failed`
-      : "failed; the plugin is not enforced, so its error is ignored";
+      : error.service
+        ? `did not check this request: ${error.service.message}`
+        : "failed; the plugin is not enforced, so its error is ignored";
     add("error", message, { error });
   }
   return { unenforced, warnings };

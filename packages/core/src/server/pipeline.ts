@@ -8,6 +8,7 @@ import { getWatchdog, startWatchdog } from "../features/guards/watchdog.ts";
 import type { LeaderElectionOptions } from "../features/reconcile/leader-election.ts";
 import { startControllers } from "../features/reconcile/manager.ts";
 import { checkReconcileOptIn } from "../features/reconcile/opt-in.ts";
+import type { ServiceOpener } from "../features/services/open-services.ts";
 import { addExceptionMetrics } from "../features/telemetry/exception-metrics.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { HandlerObserver } from "../review/handler/review-scope.ts";
@@ -145,6 +146,7 @@ export async function startPipeline(options: PipelineOptions, host: PipelineHost
   const { registry = new Registry(), convertedResources = [] } = server ?? {};
   const loaded = await loadWebhooks(options.webhooks, log, convertedResources.length > 0 || server?.mayBeEmpty);
   const guarded = mapPlugins(loaded, (plugin) => guardPlugin(plugin, observer, server?.createSecretGuard(plugin)));
+  const openServices = await loadServiceClient(loaded, registry);
   const cluster = await openCluster(guarded, options.cluster, {
     log,
     registry,
@@ -170,6 +172,7 @@ export async function startPipeline(options: PipelineOptions, host: PipelineHost
       state: states.get(plugin),
       openCluster: createScopedCluster(plugin.name, plugin.access, cluster.backend),
       connect: cluster.connect,
+      services: openServices?.(plugin),
       watchdog: getWatchdog(plugin.log),
     }),
   );
@@ -179,6 +182,7 @@ export async function startPipeline(options: PipelineOptions, host: PipelineHost
   const close = async (): Promise<void> => {
     await controllers.close();
     await closePlugins(states);
+    for (const { services } of plugins) services?.close();
     await cluster.close();
     stopWatchdog?.();
   };
@@ -208,6 +212,16 @@ export async function startPipeline(options: PipelineOptions, host: PipelineHost
     stopReconciling: controllers.close,
     close: () => (closing ??= close()),
   };
+}
+
+/** Imports the client only if a plugin declares a service, so that other servers don't pay for it. */
+async function loadServiceClient(
+  webhooks: readonly LoadedWebhook[],
+  registry: Registry,
+): Promise<ServiceOpener | undefined> {
+  if (!webhooks.some(({ plugins }) => plugins.some(({ definition }) => definition.services?.length))) return undefined;
+  const { createServiceOpener } = await import("../features/services/open-services.ts");
+  return createServiceOpener(registry);
 }
 
 /** Turns `example.com/v1/widgets` into `example.com/widgets`. */

@@ -3,6 +3,7 @@ import type { Logger } from "../diagnostics/logger.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { ScopedClusterFactory } from "../plugin/cluster.ts";
 import type { ClusterConnection } from "../plugin/connection.ts";
+import type { PluginServices } from "../plugin/service-types.ts";
 import type { Sender, Watchdog, WatchedCall } from "../plugin/watchdog-types.ts";
 import type { LoadedException, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
 
@@ -28,6 +29,8 @@ export interface RunningPlugin extends GuardedPlugin {
   readonly openCluster: ScopedClusterFactory;
   /** Returns the connection that all plugins share. Undefined without a cluster. */
   readonly connect: (() => Promise<ClusterConnection>) | undefined;
+  /** Set if the plugin declares services. */
+  readonly services?: PluginServices | undefined;
   /** Set if the process has a watchdog. */
   readonly watchdog?: Watchdog | undefined;
 }

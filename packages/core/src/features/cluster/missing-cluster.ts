@@ -8,10 +8,10 @@ import type { LoadedWebhook } from "../../webhook/loaded-plugin.ts";
  */
 export function findMissingClusterIssues(webhooks: readonly LoadedWebhook[]): LocatedIssue[] {
   return webhooks.flatMap((webhook) =>
-    webhook.plugins.flatMap(({ name, access }, index) => {
+    webhook.plugins.flatMap(({ name, access, reconcile }, index) => {
       const resources = [...new Set([...access.reads.keys(), ...access.writes.keys()])];
-      if (resources.length === 0) return [];
-      const message = `plugin "${name}" needs a cluster for ${resources.join(", ")}: ${ADD_CLUSTER_ADVICE}`;
+      if (resources.length === 0 && reconcile === undefined) return [];
+      const message = `plugin "${name}" needs a cluster for ${resources.join(", ") || "its Lease"}: ${ADD_CLUSTER_ADVICE}`;
       return createIssue(toJsonPointer("webhooks", webhook.name, "plugins", index), message);
     }),
   );

@@ -43,7 +43,8 @@ export function startController(options: ControllerOptions): Controller {
       countResult(requeueSeconds > 0 ? "requeue_after" : "success");
       const failures = queue.forget(key);
       if (failures > 0) log.info({ failures }, "reconciled after failures");
-      if (requeueSeconds > 0) queue.addAfter(key, requeueSeconds * 1_000);
+      const seconds = requeueSeconds || plugin.reconcile.everySeconds;
+      if (seconds) queue.addAfter(key, seconds * 1_000);
     } catch (error) {
       const err = toLoggableError(plugin, error);
       if (signal.aborted) {

@@ -23,6 +23,8 @@ type WatchFunction = NonNullable<AnyReconcileHook["watches"]>[string];
 
 /** Derives keys from the caches of the reconciled resource and of the resources in `reconcile.watches`. */
 export function createKeySource(plugin: ReconcilingPlugin, backend: ClusterBackend): KeySource {
+  // A periodic task is one object that always exists, and is named after its plugin.
+  if (plugin.reconcile.resource === undefined) return { list: () => [`/${plugin.name}`], subscribe: () => () => {} };
   const toSources = (resource: string, getKeys: KeyMapper) =>
     getCaches(plugin, backend, resource).map((cache) => ({ cache, getKeys }));
   const sources = toSources(plugin.reconcile.resource, getOwnKeys);

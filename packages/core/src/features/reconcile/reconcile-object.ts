@@ -81,7 +81,27 @@ export async function reconcileObject(
   if (kept === CLUSTER_SCOPED) return UNCACHED_REQUEUE_SECONDS;
   const object = kept as object | undefined;
   term.signal.throwIfAborted();
-  const context = { config, state, cluster: plugin.openCluster(scope), log, signal: term.signal };
+  let hasSkippedWrite = false;
+  const services = plugin.services?.open({
+    signal: term.signal,
+    watchdog,
+    assertActive: scope.assertActive,
+    assertMayWrite(call) {
+      if (!skipsWrites) return;
+      // The plugin may need the answer, so end the reconciliation here. That doesn't count as an error.
+      log.info({ call }, "would write, not enforced");
+      hasSkippedWrite = true;
+      throw new GatewrightError("GW_DRY_RUN_WRITE", `a plugin that is not enforced may not ${call}`);
+    },
+  });
+  const context = {
+    config,
+    state,
+    cluster: plugin.openCluster(scope),
+    ...(services && { services }),
+    log,
+    signal: term.signal,
+  };
   const handle = (watched?: WatchedCall) =>
     plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
   try {
@@ -93,6 +113,9 @@ export async function reconcileObject(
     if (isKept || object === undefined) return seconds;
     // If the object is deleted before the cache relists, no event will report that.
     return Math.min(seconds || UNCACHED_REQUEUE_SECONDS, UNCACHED_REQUEUE_SECONDS);
+  } catch (error) {
+    if (!hasSkippedWrite) throw error;
+    return 0;
   } finally {
     hasEnded = true;
   }

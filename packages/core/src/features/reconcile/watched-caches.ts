@@ -13,8 +13,9 @@ export type WatchedCache = Omit<Cache, "close">;
 export function getCaches(
   plugin: ReconcilingPlugin,
   backend: ClusterBackend,
-  resource: string,
+  resource: string | undefined,
 ): readonly WatchedCache[] {
+  if (resource === undefined) return [];
   // The cast is safe, because `resolveAccess` rejects a plugin that doesn't declare these resources in `reads`.
   return backend.getCaches(plugin.access.reads.get(resource) as DeclaredRead);
 }

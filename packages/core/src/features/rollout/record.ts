@@ -19,6 +19,8 @@ export interface RegistrationRecord {
   /** Identifies the key of the `options` hashes. Hashes with different keys can't be compared. */
   readonly keyId: string;
   readonly calls: readonly RecordedCall[];
+  /** A keyed hash for each service of each enforced plugin, in any phase. Missing if there are none. */
+  readonly services?: readonly string[];
   /** Only in the validating record, and only if `gatewright-server` runs a configuration module in a Deployment. */
   readonly sources?: RecordedSources | undefined;
 }
@@ -70,7 +72,21 @@ export interface OwnCall {
  * @param secret - a text that the replicas of all versions know
  */
 export function createRecord(webhooks: readonly RunningWebhook[], phase: Phase, secret: string): RegistrationRecord {
-  return { phase, keyId: getKeyId(secret), calls: listOwnCalls(webhooks, phase, secret).map(({ call }) => call) };
+  const calls = listOwnCalls(webhooks, phase, secret).map(({ call }) => call);
+  // Warn mode doesn't show that a service works, because its failures stall no rollout.
+  const services = listEnforced(webhooks).flatMap((plugin) =>
+    Object.keys(plugin.serviceSettings).map((service) => hashService(plugin, service, secret)),
+  );
+  return { phase, keyId: getKeyId(secret), calls, ...(services.length > 0 && { services }) };
+}
+
+export function listEnforced(webhooks: readonly RunningWebhook[]): RunningPlugin[] {
+  return webhooks.flatMap(({ plugins }) => plugins).filter(({ enforcement }) => enforcement === "enforce");
+}
+
+/** Returns an entry of the record's `services`. It covers the settings, but not the contents of their files. */
+export function hashService({ name, serviceSettings }: RunningPlugin, service: string, secret: string): string {
+  return hash(stringify([name, service, serviceSettings[service]]), secret);
 }
 
 export function getKeyId(secret: string): string {
@@ -93,8 +109,15 @@ export function listOwnCalls(webhooks: readonly RunningWebhook[], phase: Phase, 
 }
 
 /** Leaves out `podTemplates`, because the review of a template is always a dry run. */
-function formatOptions({ config, enforcement, exceptions }: RunningPlugin): string {
-  return JSON.stringify([config, enforcement, exceptions], (_, value: unknown) => {
+function formatOptions({ config, enforcement, exceptions, serviceSettings }: RunningPlugin): string {
+  // The hash is stored, so it must stay the same for a plugin without services.
+  const services = Object.keys(serviceSettings).length > 0 ? [serviceSettings] : [];
+  return stringify([config, enforcement, exceptions, ...services]);
+}
+
+/** Returns the same text for equal settings, in whatever order their keys are. */
+function stringify(settings: unknown): string {
+  return JSON.stringify(settings, (_, value: unknown) => {
     if (typeof value === "bigint") return String(value);
     if (!isRecord(value)) return value;
     if (isPlain(value)) return Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));

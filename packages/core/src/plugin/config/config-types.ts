@@ -68,6 +68,11 @@ export type ConfigInput<S> = S extends StandardConfigSchema
     ? TypeOf<S, "write">
     : undefined;
 
+/** The type of a service's answer, inferred from its schema. */
+export type AnswerOf<Schema> = Schema extends { readonly "~standard": { readonly types?: infer Types } }
+  ? NonNullable<Types>["output" & keyof NonNullable<Types>]
+  : TypeOf<Schema, "read">;
+
 /** Unlike `DeepReadonly`, it leaves functions and instances of classes as they are. */
 type Frozen<T> = T extends readonly unknown[] | Record<string, unknown> ? { readonly [K in keyof T]: Frozen<T[K]> } : T;
 

@@ -51,6 +51,7 @@ export function createContext(
   const controller = new AbortController();
   let firstMisuse: Error | undefined;
   let hasEnded = false;
+  let hasMissedService = false;
   const recordMisuse = (error: Error): Error => {
     firstMisuse ??= error;
     return error;
@@ -69,11 +70,24 @@ export function createContext(
   const acceptFinding = (method: string): boolean => {
     if (hasEnded && controller.signal.aborted) observer.callAfterEnd?.(plugin, method, request, true);
     else assertActive(method);
-    return !hasEnded;
+    return !hasEnded && !hasMissedService;
   };
   // Convert to Unix time. Rounding down is safe: the deadline is less than a millisecond early.
   const deadline = Math.floor(Date.now() + timeoutAt - performance.now());
   const log = withRequestFields(plugin.log, describeRequest(request));
+  const services = plugin.services?.open({
+    timeoutAt,
+    watchdog: plugin.watchdog,
+    assertActive,
+    assertMayWrite(call) {
+      if (sideEffects === "None" || dryRun === true) throw recordMisuse(createWriteError(plugin, call, sideEffects));
+    },
+    onFailure(error) {
+      if (!observer.needsServices) return;
+      recordMisuse(error);
+      hasMissedService = true;
+    },
+  });
   const context: ReviewContext = {
     config: plugin.config,
     state: plugin.state,
@@ -117,7 +131,7 @@ export function createContext(
     },
   };
   return {
-    context,
+    context: services === undefined ? context : Object.assign(context, { services }),
     findings: { denials, warnings, annotations },
     throwIfMisused() {
       if (firstMisuse !== undefined) throw firstMisuse;
@@ -134,6 +148,13 @@ function createEndedError({ name }: RunningPlugin, method: string, hasTimedOut: 
     ? "after its review had timed out: pass context.signal to slow calls"
     : "after its review had finished: await all promises";
   return new GatewrightError("GW_CONTEXT_ENDED", `plugin "${name}" called ${method}() ${advice}`);
+}
+
+function createWriteError({ name }: RunningPlugin, call: string, sideEffects: LoadedHook["sideEffects"]): Error {
+  const start = `plugin "${name}" may not ${call}: pass readOnly: true if that changes nothing, or`;
+  return sideEffects === "None"
+    ? new GatewrightError("GW_UNDECLARED_ACCESS", `${start} add sideEffects: "NoneOnDryRun" to the hook`)
+    : new GatewrightError("GW_DRY_RUN_WRITE", `${start} skip the call if request.dryRun is true`);
 }
 
 /** Implements `can`. Invalid input throws instead of rejecting, so that a missing `await` doesn't hide it. */

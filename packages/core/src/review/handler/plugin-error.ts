@@ -1,4 +1,4 @@
-import { type ErrorCode, GatewrightError } from "../../diagnostics/errors.ts";
+import { type ErrorCode, GatewrightError, ServiceError } from "../../diagnostics/errors.ts";
 import { withSafeMessage } from "../../diagnostics/redact-error.ts";
 import type { AdmissionRequest } from "../../k8s/admission-review.ts";
 import type { Phase } from "../../webhook/endpoint.ts";
@@ -12,10 +12,12 @@ export interface PluginError {
   plugin: string;
   code: ErrorCode;
   /**
-   * The underlying error, which is logged. The user only sees the plugin's name and `code`. In a server, it's a copy
-   * without the message if that could quote a Secret.
+   * The underlying error, which is logged. The user only sees the plugin's name, `code`, and how a service has failed.
+   * In a server, it's a copy without the message if that could quote a Secret.
    */
   cause: unknown;
+  /** Set if `code` is `GW_SERVICE`. @internal */
+  service?: Pick<ServiceError, "service" | "message" | "isOutage">;
 }
 
 /**
@@ -35,6 +37,9 @@ const PASS_THROUGH_CODES: ReadonlySet<string> = new Set<ErrorCode>([
   "GW_VERSION_MISMATCH",
 ]);
 
+/** Causes can refer to each other. */
+const MAX_CAUSE_DEPTH = 4;
+
 /**
  * Converts anything that a plugin threw to the plugin's error.
  *
@@ -48,11 +53,22 @@ export function toPluginError(
   call?: { phase: Phase; request: AdmissionRequest },
 ): PluginError {
   const keepsOwnCode = cause instanceof GatewrightError && PASS_THROUGH_CODES.has(cause.code);
-  return {
+  const error = {
     plugin: plugin.name,
     code: keepsOwnCode ? cause.code : fallbackCode,
     cause: toLoggableError(plugin, explainFrozenWrite(cause, call?.phase), call?.request),
   };
+  const failure = findServiceError(cause);
+  if (failure === undefined) return error;
+  const { service, message, isOutage } = failure;
+  return { ...error, code: "GW_SERVICE", service: { service, message, isOutage } };
+}
+
+/** Also searches the causes, because SDKs wrap the errors of their `fetch`. It runs no getter, which could throw. */
+function findServiceError(error: unknown, depth = 0): ServiceError | undefined {
+  if (error instanceof ServiceError) return error;
+  if (!(error instanceof Error) || depth === MAX_CAUSE_DEPTH) return undefined;
+  return findServiceError(Object.getOwnPropertyDescriptor(error, "cause")?.value, depth + 1);
 }
 
 /** Matches V8's errors for changes of a frozen object. */

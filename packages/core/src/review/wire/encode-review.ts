@@ -56,7 +56,9 @@ export function toAdmissionResponse(request: AdmissionRequest, outcome: Outcome)
  * @internal
  */
 export function formatPluginErrors(request: AdmissionRequest, { errors: pluginErrors }: Outcome): string {
-  const failures = pluginErrors.map(({ plugin, code }) => `plugin "${plugin}" failed (${code})`);
+  const failures = pluginErrors.map(
+    ({ plugin, code, service }) => `plugin "${plugin}" failed (${code}${service ? `: ${service.message}` : ""})`,
+  );
   const { resource, subResource, operation, uid } = request;
   const resourceName = subResource ? `${resource.resource}/${subResource}` : resource.resource;
   return `${failures.join("; ")}: ${operation} ${resourceName}, review ${uid}`;

@@ -28,20 +28,25 @@ export async function checkBackends({ options }: InspectedConfigFile, ownNamespa
       const namespaces = listServiceNamespaces(entry).filter(
         (namespace) => namespace !== ownNamespace && failsClosedIn(namespace, webhook, entry),
       );
-      if (namespaces.length === 0 || !(await validatesNewPods(name, withPlugins(webhook, [entry])))) continue;
+      const key = entry.plugin.definition.services?.length ? "services" : "config";
+      if (
+        namespaces.length === 0 ||
+        !(await needsServiceForPods(name, withPlugins(webhook, [entry]), key === "services"))
+      )
+        continue;
       for (const namespace of namespaces) {
         const message =
           `if ${entry.plugin.name} calls a Service in the namespace ${namespace}, that Service's Pods can't be ` +
           "replaced while it's down: exclude the namespace, see docs/registration.md#exclude-a-namespace";
-        issues.push(createIssue(`/webhooks/${name}/plugins/${index}/config`, message));
+        issues.push(createIssue(`/webhooks/${name}/plugins/${index}/${key}`, message));
       }
     }
   }
   return issues;
 }
 
-function listServiceNamespaces({ plugin }: PluginEntry): string[] {
-  const matches = [...stringifyConfig(plugin).matchAll(SERVICE_URL)];
+function listServiceNamespaces({ plugin, services = {} }: PluginEntry): string[] {
+  const matches = [...(stringifyConfig(plugin) + JSON.stringify(services)).matchAll(SERVICE_URL)];
   return [...new Set(matches.map(([, namespace = ""]) => namespace))];
 }
 
@@ -62,12 +67,12 @@ function failsClosedIn(namespace: string, webhook: WebhookOptions, entry: Plugin
   );
 }
 
-/** Returns whether a webhook validates all new Pods of all users, and mutates none. */
-async function validatesNewPods(name: string, webhook: WebhookOptions): Promise<boolean> {
+/** Returns whether a webhook gets all new Pods of all users. A mutator counts only if it declares its services. */
+async function needsServiceForPods(name: string, webhook: WebhookOptions, declaresServices: boolean): Promise<boolean> {
   const { endpoints } = await describeServer({ webhooks: { [name]: webhook } });
   const forPods = endpoints.filter(({ rules }) => rules.some((rule) => matchesRule(rule, POD_CREATION)));
   const validatesAll = ({ phase, exempt, labeledRules, rules }: WebhookEndpoint) =>
-    phase === "validate" &&
+    (phase === "validate" || declaresServices) &&
     exempt === undefined &&
     (labeledRules ?? rules).some((rule) => !("objectLabel" in rule) && matchesRule(rule, POD_CREATION));
   return forPods.length > 0 && forPods.every(validatesAll);

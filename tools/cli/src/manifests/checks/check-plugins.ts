@@ -56,11 +56,12 @@ export function checkPluginConfigs({ file, options }: InspectedConfigFile): Loca
   // The kubelet mounts the ServiceAccount's token and the cluster's CA below `/var/run/secrets`.
   const mounted = ["/var/run/secrets", ...volumes.map(({ path }) => path)];
   return Object.entries(options.webhooks).flatMap(([name, { plugins }]) =>
-    plugins.map(toPluginEntry).flatMap(({ plugin }, index) => {
-      const json = stringifyConfig(plugin);
-      const messages = [...checkUrls(json), ...checkFilePaths(json, mounted)];
-      return messages.map((message) => createIssue(`/webhooks/${name}/plugins/${index}/config`, message));
-    }),
+    plugins.map(toPluginEntry).flatMap(({ plugin, services = {} }, index) =>
+      Object.entries({ config: stringifyConfig(plugin), services: JSON.stringify(services) }).flatMap(([key, json]) => {
+        const messages = [...checkUrls(json), ...checkFilePaths(json, mounted)];
+        return messages.map((message) => createIssue(`/webhooks/${name}/plugins/${index}/${key}`, message));
+      }),
+    ),
   );
 }
 

@@ -12,9 +12,11 @@ import type { AdmissionRequest } from "../../../k8s/admission-review.ts";
 import { matchesAnyRule } from "../../../k8s/rule.ts";
 import type { PluginError } from "../../../review/handler/plugin-error.ts";
 import type { Reviewer, ReviewHandler } from "../../../review/reviewer.ts";
+import type { RunningWebhook } from "../../../webhook/running-plugin.ts";
 import { OutageError } from "../../cluster/cache/outage.ts";
 import { selfTestLogKeys } from "./limit-log.ts";
 import { findUnmetSetting, listSamples } from "./select-samples.ts";
+import { type IsRegistered, ServiceCheck } from "./service-check.ts";
 
 /**
  * How often an attempt sends each sample. The second round finds a plugin that works only once. More rounds could use up
@@ -34,19 +36,25 @@ const PROBE_WAIT_MS = 2_000;
 /** Sends sample reviews to this server before it becomes ready, so that a broken version can't complete its rollout. */
 export class SelfTest {
   readonly #log: Logger;
+  readonly #services: ServiceCheck;
   /** Keyed by secret URL paths, which need no client certificate and whose reviews aren't logged. */
   readonly #handlers = new Map<string, ReviewHandler>();
   readonly #requests: { path: string; body: string }[] = [];
-  /** The plugins that failed in the latest attempt. */
-  readonly #failedPlugins = new Set<string>();
+  /** The plugins that failed in the latest attempt, each with its reason for `/readyz`. */
+  readonly #failedPlugins = new Map<string, string>();
   /** The plugin name and error code of each logged failure, so that repeated samples log it only once. */
   readonly #loggedErrors = new Set<string>();
   readonly #pluginLogKeys = new Set<string>();
   #pendingAttempt: Promise<void> | undefined;
   #unreadyReasons = ["the self-test is running"];
 
-  constructor(reviewers: ReadonlyMap<string, Reviewer>, log: Logger) {
+  constructor(
+    { reviewers, webhooks }: { reviewers: ReadonlyMap<string, Reviewer>; webhooks: readonly RunningWebhook[] },
+    log: Logger,
+    isRegistered: IsRegistered,
+  ) {
     this.#log = log;
+    this.#services = new ServiceCheck(webhooks, isRegistered);
     const secretPrefix = `/${randomUUID()}`;
     for (const [path, reviewer] of reviewers) this.#addWebhook(secretPrefix + path, reviewer);
   }
@@ -88,10 +96,11 @@ export class SelfTest {
     }
   }
 
-  #recordError(webhook: string, { operation, resource }: AdmissionRequest, { plugin, code, cause }: PluginError): void {
+  #recordError(webhook: string, { operation, resource }: AdmissionRequest, error: PluginError): void {
+    const { plugin, code, cause, service } = error;
     // Ignore writes that only failed because the samples are dry runs, and outages that affect the old replicas too.
-    if (code === "GW_DRY_RUN_WRITE" || cause instanceof OutageError) return;
-    this.#failedPlugins.add(plugin);
+    if (code === "GW_DRY_RUN_WRITE" || cause instanceof OutageError || this.#services.excuses(error)) return;
+    this.#failedPlugins.set(plugin, `plugin ${plugin} failed the self-test${service ? `: ${service.message}` : ""}`);
     const errorKey = plugin + code;
     if (this.#loggedErrors.has(errorKey)) return;
     this.#loggedErrors.add(errorKey);
@@ -104,6 +113,8 @@ export class SelfTest {
   /** Sends the samples, and returns the reasons why the self-test failed, or an empty list. */
   async #attempt(url: string): Promise<string[]> {
     this.#failedPlugins.clear();
+    const serviceFailures = await this.#services.probe();
+    if (serviceFailures.length > 0) return serviceFailures;
     let blockedMs: number;
     try {
       blockedMs = await measureLongestBlock(() => this.#sendSamples(url));
@@ -111,7 +122,7 @@ export class SelfTest {
       this.#log.error({ err }, "the server cannot call itself");
       return ["the server cannot call itself"];
     }
-    const reasons = [...this.#failedPlugins].map((plugin) => `plugin ${plugin} failed the self-test`);
+    const reasons = [...this.#failedPlugins.values()];
     if (blockedMs > MAX_BLOCK_MS) reasons.push("a plugin is blocking the event loop");
     if (hasTooLittleMemory()) reasons.push("the container's memory limit is too low");
     return reasons;
