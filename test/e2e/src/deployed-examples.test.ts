@@ -193,7 +193,7 @@ describe("documented plugins in a cluster", () => {
   });
 
   it("change-freeze admits Redis's replacement Pod while Redis is down, but no Pod in another namespace", async () => {
-    const page = "docs/calling-a-service.md";
+    const page = "docs/reference/plugins.md";
     const config = readBlock(page, "plugin: my-policies/change-freeze");
     const [url = "", namespace = ""] = /redis:\/\/[\w-]+\.([\w-]+)\.svc[:\d]*/.exec(config) ?? [];
     const [redis, shop] = [await createNamespace(namespace), await createNamespace("shop")];

@@ -13,7 +13,7 @@ import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { findSnippets } from "../../../scripts/snippets.ts";
 
-const PAGE = "docs/calling-a-service.md";
+const PAGE = "docs/reference/plugins.md";
 
 /** Speaks enough of Redis's protocol for the `redis` package. Its sets have only the member `frozen`. */
 async function startRedis() {

@@ -42,7 +42,7 @@ export class Deployment {
   #registration: InstalledWebhooks | undefined;
   /** Undefined while no writes are sent. */
   #writeCount: number | undefined;
-  /** The options that every replica needs. They can be serialized as JSON. */
+  /** The options that every replica needs. */
   readonly options;
 
   constructor(plane: ControlPlane) {
@@ -66,10 +66,10 @@ export class Deployment {
     this.#service.close();
   }
 
-  /** Installs a release, or replaces the replicas one at a time. A function starts a replica itself. */
-  async rollOut(release: ServerOptions | (() => Promise<Replica>)): Promise<void> {
+  /** Installs a release, or replaces the replicas one at a time. */
+  async rollOut(release: ServerOptions): Promise<void> {
     for (let index = 0; index < 2; index++) {
-      const replica = await (typeof release === "function" ? release() : createServer({ ...this.options, ...release }));
+      const replica = await createServer({ ...this.options, ...release });
       await waitUntil(() => this.#service.isReady(replica), { what: "the new replica", timeoutMs: TIMEOUT_MS });
       this.#replicas.push(replica);
       await this.waitForWrites();
