@@ -1,5 +1,5 @@
 /** Imitates a user's machine, which has its own package manager, and none of the clone's tools. */
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
@@ -55,6 +55,8 @@ export class UsersMachine {
       NPM_CONFIG_PREFIX: this.home,
       NPM_CONFIG_PREFER_OFFLINE: "true",
       NPM_CONFIG_AUDIT: "false",
+      // npm retries a stalled download after five minutes by default, which is half of a test's time.
+      NPM_CONFIG_FETCH_TIMEOUT: "60000",
       YARN_ENABLE_TELEMETRY: "0",
     };
   }
@@ -85,6 +87,9 @@ export class UsersMachine {
     const ended = once(child, "close").then(([code]) => ({ code: code as number | null, output }));
     return {
       ended,
+      /** Returns the command's processes, with their states and CPU times. */
+      listProcesses: () =>
+        spawnSync("ps", ["-o", "stat,etime,time,args", "-g", String(child.pid)], { encoding: "utf8" }).stdout,
       /** Rejects with the output if the command exits first. */
       waitFor: (pattern: RegExp) =>
         new Promise<RegExpExecArray>((onMatch, reject) => {
