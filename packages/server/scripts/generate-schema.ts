@@ -4,6 +4,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { serviceSchema } from "@gatewright/core/config";
 import { configFileSchema } from "../src/config/schema.ts";
 import { describePlugins } from "./plugin-configs.ts";
 
@@ -11,6 +12,8 @@ const { values } = parseArgs({ options: { check: { type: "boolean" } } });
 const schema = structuredClone(configFileSchema);
 const pluginEntrySchema = schema.properties.webhooks.additionalProperties.properties.plugins.items;
 Object.assign(pluginEntrySchema, await describePlugins());
+// The server checks these settings only for plugins that declare services, so its own schema lacks them.
+Object.assign(pluginEntrySchema.properties.services, { additionalProperties: serviceSchema });
 const text = `${JSON.stringify(schema, undefined, 2)}\n`;
 const file = new URL("../gatewright.schema.json", import.meta.url);
 

@@ -59,6 +59,16 @@ describe("gatewright.schema.json", () => {
     expect(isValid(file(invalid, "./own.ts"))).to.equal(true);
   });
 
+  it("checks the settings of services in editors", () => {
+    const isValid = ajv.compile(published);
+    const file = (scanner: object) => ({
+      webhooks: { "pods.example.com": { plugins: [{ plugin: "./own.ts", services: { scanner } }] } },
+    });
+    const url = "https://scanner.security.svc";
+    expect(isValid(file({ url, tokenFile: "/etc/scanner/token" })), ajv.errorsText()).to.equal(true);
+    expect([{}, { url: "scanner" }, { url, token: "a" }].filter((scanner) => isValid(file(scanner)))).to.be.empty;
+  });
+
   it("says for each list or map with a default that a value replaces it, also in our plugins", () => {
     const descriptions: string[] = [];
     JSON.stringify(published, (_, schema: Property["schema"] | null) => {

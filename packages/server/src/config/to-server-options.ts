@@ -1,11 +1,15 @@
-import { resolve } from "node:path";
+import { isAbsolute, resolve } from "node:path";
 import type {
   CertificateProvider,
   ClusterConnection,
   LabelSelector,
+  PluginEntry,
   RegistrationProvider,
   ServerOptions,
+  ServiceMock,
+  ServiceSettings,
   TlsOptions,
+  WebhookOptions,
 } from "@gatewright/core";
 import type { RegisterWebhooksOptions } from "@gatewright/kubernetes";
 import { DEFAULT_NAME } from "./identity.ts";
@@ -25,6 +29,10 @@ export interface FileCertificate {
 export type FileRegistration = RegisterWebhooksOptions & { name: string };
 
 type ServiceReference = NonNullable<RegisterWebhooksOptions["service"]>;
+
+type ServiceSource = ServiceSettings | ServiceMock;
+
+const SERVICE_FILE_KEYS = ["tokenFile", "caFile", "certFile", "keyFile"] as const;
 
 /** Imports the package lazily, so that a server without a cluster starts faster. */
 const importKubernetes = () => import("@gatewright/kubernetes");
@@ -54,7 +62,34 @@ export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webho
   if (tls !== undefined) options.tls = toCertificateOptions({ ...file, tls }, folder);
   if (cluster !== undefined) options.cluster = toClusterSource(cluster, folder, file);
   if (registration) options.registration = toRegistrationProvider(file);
-  return { ...options, webhooks };
+  return { ...options, webhooks: mapServices(webhooks, (service) => resolveServiceFiles(service, folder)) };
+}
+
+/** Returns the webhooks with a replacement for each of their plugins' `services`. @internal */
+export function mapServices(
+  webhooks: ServerOptions["webhooks"],
+  replace: (service: ServiceSource, name: string) => ServiceSource,
+): ServerOptions["webhooks"] {
+  const mapEntry = (entry: WebhookOptions["plugins"][number]) => {
+    const { services } = entry as Partial<PluginEntry>;
+    if (services === undefined) return entry;
+    const replaced = Object.entries(services).map(([name, service]) => [name, replace(service, name)]);
+    return { ...entry, services: Object.fromEntries(replaced) };
+  };
+  return Object.fromEntries(
+    Object.entries(webhooks).map(([name, webhook]) => [name, { ...webhook, plugins: webhook.plugins.map(mapEntry) }]),
+  );
+}
+
+/** Leaves malformed settings unchanged, because `defineConfig` runs before they're checked. */
+function resolveServiceFiles(service: ServiceSource, folder: string): ServiceSource {
+  if (typeof service !== "object" || service === null) return service;
+  const resolved = { ...service };
+  for (const key of SERVICE_FILE_KEYS) {
+    const path = service[key];
+    if (typeof path === "string" && path !== "" && !isAbsolute(path)) resolved[key] = resolve(folder, path);
+  }
+  return resolved;
 }
 
 /** Returns the `namespaceSelector` of each webhook that has one, by the name of the webhook. @internal */

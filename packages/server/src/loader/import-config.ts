@@ -30,6 +30,19 @@ export function isModule(path: string): boolean {
  * @throws ConfigurationError with the file's name
  */
 export async function importConfig(path: string, findTranspiler?: FindTranspiler): Promise<Declaration> {
+  const declaration = getDeclaration(await importDefaultExport(path, findTranspiler));
+  if (declaration !== undefined) return declaration;
+  const message = "the default export is not the result of defineConfig(): write export default defineConfig({ … })";
+  throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }], path);
+}
+
+/**
+ * Imports a module of the user's project, and returns its default export.
+ *
+ * @throws ConfigurationError with the file's name
+ * @internal
+ */
+export async function importDefaultExport(path: string, findTranspiler?: FindTranspiler): Promise<unknown> {
   const createError = (code: ErrorCode, message: string) =>
     new ConfigurationError([{ code, pointer: "", message }], path);
   if (!existsSync(path)) throw createError("GW_CONFIG_UNREADABLE", "the file does not exist");
@@ -50,10 +63,5 @@ export async function importConfig(path: string, findTranspiler?: FindTranspiler
     const advice = importTranspiled === undefined ? getImportAdvice(path, error) : TRANSPILER_ADVICE;
     throw createError("GW_CONFIG_IMPORT", `cannot be imported: ${reason}${advice}`);
   }
-  const declaration = getDeclaration(getDefaultExport(namespace));
-  if (declaration !== undefined) return declaration;
-  throw createError(
-    "GW_CONFIG_INVALID",
-    "the default export is not the result of defineConfig(): write export default defineConfig({ … })",
-  );
+  return getDefaultExport(namespace);
 }

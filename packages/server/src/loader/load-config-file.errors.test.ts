@@ -37,7 +37,7 @@ const messages = [
   '20:9: /webhooks/pods/plugins/0/config: "mode" is missing [GW_CONFIG_INVALID]',
   '20:19: /webhooks/pods/plugins/0/config/maxx: unknown key "maxx" (did you mean "max"?); known keys: max, mode [GW_CONFIG_INVALID]',
   "20:28: /webhooks/pods/plugins/0/config/max: must be integer, not string [GW_CONFIG_INVALID]",
-  '21:9: /webhooks/pods/plugins/0/enforcment: unknown key "enforcment" (did you mean "enforcement"?); known keys: plugin, enforcement, podTemplates, timeoutSeconds, exceptions, config [GW_CONFIG_INVALID]',
+  '21:9: /webhooks/pods/plugins/0/enforcment: unknown key "enforcment" (did you mean "enforcement"?); known keys: plugin, enforcement, podTemplates, timeoutSeconds, services, exceptions, config [GW_CONFIG_INVALID]',
   '22:9: /webhooks/pods/plugins/1: must be a map: plugin: "@gatewright/plugin-run-as-nonroot" [GW_CONFIG_INVALID]',
   "23:9: /webhooks/pods/plugins/2/plugin: the file limit.js does not exist [GW_PLUGIN_NOT_FOUND]",
   '24:9: /webhooks/pods/plugins/3/plugin: the package "@example/plugin-qota" is not installed for .: if @example/plugin-qota is your own project, run the server in its directory or its image; if it is a published package that you trust, run npm install @example/plugin-qota [GW_PLUGIN_NOT_FOUND]',
