@@ -43,6 +43,7 @@ function createDashboardModel(installation: Installation) {
     createPanel("Review latency, p99", "s", [[queries.p99, "{{webhook}}"]]),
     createPanel("Days until certificates expire", "d", [[queries.certificateDays, "{{certificate}}"]]),
     createPanel("Replicas with a stale cache", "none", [[queries.staleCaches, "{{resource}}"]]),
+    createPanel("Service calls by result", "reqps", [[queries.serviceCalls, "{{plugin}}, {{service}}: {{result}}"]]),
   ];
   return {
     uid: `gatewright-${installation.name}`.slice(0, MAX_UID_LENGTH),

@@ -19,6 +19,8 @@ export function createMonitoringQueries({
   // The API server's metrics for failed calls, with either failurePolicy. Excludes denials (error type `no_error`) and
   // plugin errors (code 500).
   const callFailures = `__name__=~"apiserver_admission_webhook_(rejection|fail_open)_count",name=~"${webhooks}",error_type!="no_error",rejection_code!="500"`;
+  const serviceCalls = (labels: string, filter = "") =>
+    `sum by (${labels}) (rate(gatewright_service_call_duration_seconds_count{${job}${filter}}[5m]))`;
   return {
     registered: `sum(gatewright_registration_current{${job}})`,
     reachable: `min(gatewright_registration_reachable{${job}})`,
@@ -33,6 +35,11 @@ export function createMonitoringQueries({
     enforced: `sum by (plugin, kind) (rate(gatewright_enforced_total{${job}}[5m]))`,
     errors: `sum by (webhook) (rate(gatewright_review_duration_seconds_count{${job},result="error"}[5m]))`,
     p99: `histogram_quantile(0.99, sum by (webhook, le) (rate(gatewright_review_duration_seconds_bucket{${job}}[5m])))`,
+    serviceCalls: serviceCalls("plugin, service, result"),
+    // Leave out cache hits, which would hide an outage.
+    failedServiceCallRatio:
+      `${serviceCalls("plugin, service, result", ',result=~"outage|error"')} / ignoring (result) group_left ` +
+      serviceCalls("plugin, service", ',result!="cached"'),
     certificateDays: toDaysLeft(`min by (certificate) (gatewright_certificate_expiry_timestamp_seconds{${job}})`),
     exceptionDays: toDaysLeft(`min by (plugin, exception) (gatewright_exception_expiry_timestamp_seconds{${job}})`),
     staleCaches: `sum by (resource) (gatewright_cluster_cache_stale{${job}})`,

@@ -41,6 +41,13 @@ describe("the PrometheusRule, tested with promtool", () => {
     [`gatewright_registration_reachable{${replica}}`]: "0x180",
     [`gatewright_registration_current{${replica}}`]: `${current}x180`,
   });
+  const serviceCalls = (values: Record<string, string>) =>
+    Object.fromEntries(
+      Object.entries(values).map(([result, series]) => [
+        `gatewright_service_call_duration_seconds_count{${replica},plugin="p",service="scanner",result="${result}"}`,
+        series,
+      ]),
+    );
   /**
    * For each alert, samples that make the alert fire, and samples that do not. There are two samples a minute for 90
    * minutes. 0.5 s is a bound of the histogram.
@@ -90,6 +97,12 @@ describe("the PrometheusRule, tested with promtool", () => {
       "Errors",
       { [`gatewright_review_duration_seconds_count{${replica},webhook="w",result="error"}`]: "0+1x180" },
       { [`gatewright_review_duration_seconds_count{${replica},webhook="w",result="deny"}`]: "0+1x180" },
+    ],
+    [
+      "ServiceFails",
+      serviceCalls({ outage: "0+1x180", ok: "0x180", cached: "0+1000x180" }),
+      // A busy service that fails now and then.
+      serviceCalls({ outage: "0+1x180", ok: "0+100x180" }),
     ],
     [
       "ConversionsFail",
@@ -150,8 +163,12 @@ describe("the PrometheusRule, tested with promtool", () => {
         },
       ],
     });
+    await runTests(tests.map(toTest));
+  }
+
+  async function runTests(tests: object[]): Promise<void> {
     const file = join(folder, "tests.yaml");
-    await writeFile(file, formatYaml({ rule_files: ["rules.yaml"], tests: tests.map(toTest) }));
+    await writeFile(file, formatYaml({ rule_files: ["rules.yaml"], tests }));
     const { stdout } = await run(promtool, ["test", "rules", file]).catch((error: { stdout: string; stderr: string }) =>
       expect.fail(error.stdout + error.stderr),
     );
@@ -206,6 +223,34 @@ describe("the PrometheusRule, tested with promtool", () => {
       // This rollout began five minutes ago.
       rollout(2, "2x149 1x30", "0x149 1x30", false),
     ]);
+  });
+
+  it("names the service and the result in ServiceFails, which stray failures never fire", async () => {
+    const toSeries = (samples: Series) => Object.entries(samples).map(([series, values]) => ({ series, values }));
+    const labels = { severity: "warning", namespace, job, plugin: "p", service: "scanner", result: "error" };
+    const summary = "25% of the calls from plugin p to service scanner end in an error.";
+    const failing = {
+      input_series: toSeries(serviceCalls({ error: "0+1x60", outage: "0x60", ok: "0+3x60" })),
+      alert_rule_test: [
+        {
+          alertname: "GatewrightServiceFails",
+          eval_time: "20m",
+          exp_alerts: [{ exp_labels: labels, exp_annotations: { summary } }],
+        },
+      ],
+    };
+    // These are the only calls: one, a burst, and two that are four minutes apart.
+    const stray = ["0x20 1x60", "0x20 30x60", "0x20 1x7 2x60"].map((outage) => ({
+      input_series: toSeries(serviceCalls({ outage, ok: "0x80" })),
+      promql_expr_test: [
+        {
+          expr: 'count by (alertstate) (max_over_time(ALERTS{alertname="GatewrightServiceFails"}[1h]))',
+          eval_time: "40m",
+          exp_samples: [{ labels: '{alertstate="pending"}', value: 1 }],
+        },
+      ],
+    }));
+    await runTests([failing, ...stray].map((test) => ({ interval: "30s", ...test })));
   });
 
   it("ignores an installation with the same name in another namespace", () => {

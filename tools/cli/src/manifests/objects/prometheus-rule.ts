@@ -108,6 +108,16 @@ function createServerAlerts(queries: Queries): Alert[] {
       summary: "Webhook {{ $labels.webhook }} is returning errors. Its failurePolicy applies to these requests.",
     },
     {
+      alert: "GatewrightServiceFails",
+      expr: `${queries.failedServiceCallRatio} > 0.05`,
+      // Twice the query's range, so that neither one failure nor two can fire it.
+      for: "10m",
+      severity: "warning",
+      summary:
+        "{{ $value | humanizePercentage }} of the calls from plugin {{ $labels.plugin }} to service " +
+        "{{ $labels.service }} end in an {{ $labels.result }}.",
+    },
+    {
       alert: "GatewrightConversionsFail",
       expr: `${queries.failedConversions} > 0`,
       for: "5m",
