@@ -8,6 +8,9 @@ import { stringifyConfig } from "./check-plugins.ts";
 /** Captures the namespace in a Service's URL in JSON, such as `https://scanner.security.svc`. Skips the API server. */
 const SERVICE_URL = /:\/\/(?!kubernetes\.default\.)[^"/]+\.([a-z0-9-]+)\.svc(?:\.cluster\.local)?\.?[:/?"]/g;
 
+const CONSEQUENCE =
+  "can't be replaced while it's down: exclude the namespace, see docs/registration.md#exclude-a-namespace";
+
 const POD_CREATION = {
   operation: "CREATE",
   group: "",
@@ -18,35 +21,41 @@ const POD_CREATION = {
 };
 
 /**
- * Finds validators that may need a Service in order to admit that Service's own Pods. It's only a warning, because a
- * plugin may skip the namespace by itself. Mutators are left out, because injectors often just pass an address on.
+ * Finds plugins that may need a Service in order to admit that Service's own Pods. It's only a warning, because a
+ * plugin may skip the namespace by itself. A mutator's `config` is left out, because injectors just pass addresses on.
  */
 export async function checkBackends({ options }: InspectedConfigFile, ownNamespace: string): Promise<LocatedIssue[]> {
   const issues: LocatedIssue[] = [];
   for (const [name, webhook] of Object.entries(options.webhooks)) {
     for (const [index, entry] of webhook.plugins.map(toPluginEntry).entries()) {
-      const namespaces = listServiceNamespaces(entry).filter(
-        (namespace) => namespace !== ownNamespace && failsClosedIn(namespace, webhook, entry),
+      const listBlocked = (json: string) =>
+        listServiceNamespaces(json).filter(
+          (namespace) => namespace !== ownNamespace && failsClosedIn(namespace, webhook, entry),
+        );
+      const inConfig = listBlocked(stringifyConfig(entry.plugin));
+      const inServices = Object.entries(entry.services ?? {}).flatMap(([service, settings]) =>
+        listBlocked(JSON.stringify(settings) ?? "").map((namespace) => ({ service, namespace })),
       );
-      const key = entry.plugin.definition.services?.length ? "services" : "config";
-      if (
-        namespaces.length === 0 ||
-        !(await needsServiceForPods(name, withPlugins(webhook, [entry]), key === "services"))
-      )
-        continue;
-      for (const namespace of namespaces) {
-        const message =
-          `if ${entry.plugin.name} calls a Service in the namespace ${namespace}, that Service's Pods can't be ` +
-          "replaced while it's down: exclude the namespace, see docs/registration.md#exclude-a-namespace";
-        issues.push(createIssue(`/webhooks/${name}/plugins/${index}/${key}`, message));
+      if (inConfig.length + inServices.length === 0) continue;
+      const endpoints = await listPodEndpoints(name, withPlugins(webhook, [entry]));
+      if (!endpoints.some(getsAllPods)) continue;
+      const warn = (key: string, reason: string) =>
+        issues.push(createIssue(`/webhooks/${name}/plugins/${index}/${key}`, `${reason} ${CONSEQUENCE}`));
+      for (const { service, namespace } of inServices) {
+        const reason = `${entry.plugin.name} reviews the namespace ${namespace}, so this service's Pods`;
+        warn(`services/${service}/url`, reason);
+      }
+      if (endpoints.some(({ phase }) => phase === "mutate")) continue;
+      for (const namespace of inConfig) {
+        warn("config", `if ${entry.plugin.name} calls a Service in the namespace ${namespace}, that Service's Pods`);
       }
     }
   }
   return issues;
 }
 
-function listServiceNamespaces({ plugin, services = {} }: PluginEntry): string[] {
-  const matches = [...(stringifyConfig(plugin) + JSON.stringify(services)).matchAll(SERVICE_URL)];
+function listServiceNamespaces(json: string): string[] {
+  const matches = [...json.matchAll(SERVICE_URL)];
   return [...new Set(matches.map(([, namespace = ""]) => namespace))];
 }
 
@@ -67,13 +76,15 @@ function failsClosedIn(namespace: string, webhook: WebhookOptions, entry: Plugin
   );
 }
 
-/** Returns whether a webhook gets all new Pods of all users. A mutator counts only if it declares its services. */
-async function needsServiceForPods(name: string, webhook: WebhookOptions, declaresServices: boolean): Promise<boolean> {
+async function listPodEndpoints(name: string, webhook: WebhookOptions): Promise<WebhookEndpoint[]> {
   const { endpoints } = await describeServer({ webhooks: { [name]: webhook } });
-  const forPods = endpoints.filter(({ rules }) => rules.some((rule) => matchesRule(rule, POD_CREATION)));
-  const validatesAll = ({ phase, exempt, labeledRules, rules }: WebhookEndpoint) =>
-    (phase === "validate" || declaresServices) &&
+  return endpoints.filter(({ rules }) => rules.some((rule) => matchesRule(rule, POD_CREATION)));
+}
+
+/** Returns whether an endpoint gets all new Pods of all users. */
+function getsAllPods({ exempt, labeledRules, rules }: WebhookEndpoint): boolean {
+  return (
     exempt === undefined &&
-    (labeledRules ?? rules).some((rule) => !("objectLabel" in rule) && matchesRule(rule, POD_CREATION));
-  return forPods.length > 0 && forPods.every(validatesAll);
+    (labeledRules ?? rules).some((rule) => !("objectLabel" in rule) && matchesRule(rule, POD_CREATION))
+  );
 }

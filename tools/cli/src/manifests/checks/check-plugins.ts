@@ -52,16 +52,12 @@ const FILE_PROPERTY = /"(file|\w*(?:File|_file))":"([^"]+)"/g;
  * plugin might never call the URL, and the image might contain the file.
  */
 export function checkPluginConfigs({ file, options }: InspectedConfigFile): LocatedIssue[] {
-  const { volumes = [] } = file.deployment ?? {};
-  // The kubelet mounts the ServiceAccount's token and the cluster's CA below `/var/run/secrets`.
-  const mounted = ["/var/run/secrets", ...volumes.map(({ path }) => path)];
   return Object.entries(options.webhooks).flatMap(([name, { plugins }]) =>
-    plugins.map(toPluginEntry).flatMap(({ plugin, services = {} }, index) =>
-      Object.entries({ config: stringifyConfig(plugin), services: JSON.stringify(services) }).flatMap(([key, json]) => {
-        const messages = [...checkUrls(json), ...checkFilePaths(json, mounted)];
-        return messages.map((message) => createIssue(`/webhooks/${name}/plugins/${index}/${key}`, message));
-      }),
-    ),
+    plugins.map(toPluginEntry).flatMap(({ plugin }, index) => {
+      const json = stringifyConfig(plugin);
+      const messages = [...checkUrls(json), ...checkFilePaths(json, file)];
+      return messages.map((message) => createIssue(`/webhooks/${name}/plugins/${index}/config`, message));
+    }),
   );
 }
 
@@ -76,15 +72,25 @@ export function stringifyConfig({ config }: Plugin): string {
 }
 
 function checkUrls(json: string): string[] {
-  return [...json.matchAll(URL_VALUE)].flatMap(([, url = ""]) => {
-    if (!URL.canParse(url) || !isLoopback(new URL(url).hostname)) return [];
-    return `in a cluster, ${url} is the server's own pod: use the service's in-cluster address`;
-  });
+  return [...json.matchAll(URL_VALUE)].flatMap(([, url = ""]) => checkUrl(url) ?? []);
 }
 
-function checkFilePaths(json: string, mounted: readonly string[]): string[] {
+/** Returns a warning for a loopback URL. */
+export function checkUrl(url: string): string | undefined {
+  if (!URL.canParse(url) || !isLoopback(new URL(url).hostname)) return undefined;
+  return `in a cluster, ${url} is the server's own pod: use the service's in-cluster address`;
+}
+
+/** Returns a warning for a file that no volume provides. */
+export function checkFile(path: string | undefined, { deployment }: ConfigFile): string | undefined {
+  // The kubelet mounts the ServiceAccount's token and the cluster's CA below `/var/run/secrets`.
+  const mounted = ["/var/run/secrets", ...(deployment?.volumes ?? []).map((volume) => volume.path)];
+  return path === undefined ? undefined : describeUnmountedFile(path, mounted);
+}
+
+function checkFilePaths(json: string, file: ConfigFile): string[] {
   return [...json.matchAll(FILE_PROPERTY)].flatMap(([, key, path = ""]) => {
-    const reason = describeUnmountedFile(path, mounted);
+    const reason = checkFile(path, file);
     return reason === undefined ? [] : `${key}: ${reason}`;
   });
 }
