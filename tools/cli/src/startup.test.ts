@@ -56,6 +56,9 @@ describe("startup of gatewright", () => {
       "@kubernetes/client-node",
       "undici",
       "@gatewright/kubernetes/registration",
+      "../services/replace-services.ts",
+      "../services/require-answers.ts",
+      "lru-cache",
     ];
     const imports = listImports("review", "pod.yaml");
     expect(imports).to.include("@gatewright/core/review");

@@ -7,4 +7,11 @@ export { parseManifests } from "./parse-manifests.ts";
 export { listPodDenials, withoutTemplateResults } from "./pod-denials.ts";
 export type { Changes, NotReviewed, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
 export { reviewSubjects, type SubjectReview } from "./review-subject.ts";
-export { formatPatch, isUndecided, type MessageOptions, toDiff, toMessages } from "./to-messages.ts";
+export {
+  formatPatch,
+  formatServiceFailure,
+  isUndecided,
+  type MessageOptions,
+  toDiff,
+  toMessages,
+} from "./to-messages.ts";

@@ -14,6 +14,8 @@ export interface ReviewMessage {
   readonly plugin: string;
   /** Only `enforce` has an effect on the object. */
   readonly enforcement: "enforce" | "warn" | "audit";
+  /** The service whose call has failed. The object is then unknown, even if the plugin isn't enforced. */
+  readonly service?: string;
   /** Set if the message is about the Pods that a workload will create, and not about the workload itself. */
   readonly ofPods?: true;
   /**

@@ -14,6 +14,20 @@ export function skipOption(): Option {
   return new Option("--skip <plugin>", "skip this plugin; may be repeated").argParser(collect);
 }
 
+/** The values of `--service`: each service's name, and a URL or the path of a mock. */
+export type ServiceTargets = readonly (readonly [name: string, target: string])[];
+
+export function serviceOption(): Option {
+  return new Option(
+    "--service <name=url|file>",
+    "replace a service with a URL, which gets no credentials, or with a file whose default export is a mock; may be repeated",
+  ).argParser((text, previous: ServiceTargets = []): ServiceTargets => {
+    const [, name, target] = /^([^=:/]+)=(.+)$/.exec(text) ?? [];
+    if (name !== undefined && target !== undefined) return [...previous, [name, target]];
+    throw new InvalidArgumentError("It must be NAME=URL or NAME=FILE, such as scanner=scanner.mock.ts.");
+  });
+}
+
 export function failOnOption(): Option {
   return new Option("--fail-on <result>", "exit with code 1 if any object has this result or worse")
     .choices(["denied", "warning"])

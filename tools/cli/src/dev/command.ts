@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { addClusterOptions, DEFAULT_INSPECTOR_PORT } from "../arguments/cluster.ts";
-import { configOption, skipOption, wholeNumber } from "../arguments/options.ts";
+import { configOption, serviceOption, skipOption, wholeNumber } from "../arguments/options.ts";
 import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { DevOptions } from "./open-cluster.ts";
@@ -21,6 +21,7 @@ export function devCommand(terminal: Terminal): Command {
     .option("--sample <file...>", "apply these files at startup, and whenever you save one")
     .option("--reset", "delete the local API server's state")
     .addOption(skipOption())
+    .addOption(serviceOption())
     .option("-n, --namespace <name>", "namespace in an existing cluster (default: the namespace of the context)")
     .option("--host <address>", "address at which an existing cluster reaches this machine")
     .option("--yes", "register the webhooks in an existing cluster without asking for confirmation")

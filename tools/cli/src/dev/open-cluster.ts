@@ -7,6 +7,7 @@ import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
 import { getInstallAdvice } from "@gatewright/server/program";
 import { type ClusterOptions, openCluster, type ServerIdentity, toConnectOptions } from "../arguments/cluster.ts";
+import type { ServiceTargets } from "../arguments/options.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { createSamples, type Samples } from "./samples.ts";
@@ -51,6 +52,7 @@ export interface DevOptions extends ClusterOptions {
   readonly host?: string;
   readonly sample?: readonly string[];
   readonly reset?: boolean;
+  readonly service?: ServiceTargets;
   readonly skip?: readonly string[];
   readonly yes?: boolean;
 }

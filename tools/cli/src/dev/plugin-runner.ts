@@ -160,7 +160,7 @@ export class PluginRunner {
 
   /** Tells a worker to load the plugins, and reports progress until it's ready or has failed. */
   async #requestLoad(worker: Worker, savedFile: string | undefined): Promise<LoadResult> {
-    const { config, skip, isLocalCluster, secretPath, prepare, onLoading } = this.#options;
+    const { config, skip, service, cwd, isLocalCluster, secretPath, prepare, onLoading } = this.#options;
     const configName = basename(config);
     let loadingName = configName;
     let reportedName = "";
@@ -184,7 +184,7 @@ export class PluginRunner {
         respond({ type: "failed", message: `the plugin process exited (${signal ?? code})` });
       });
     });
-    worker.send({ type: "load", config, skip, isLocalCluster, secretPath });
+    worker.send({ type: "load", config, skip, service, cwd, isLocalCluster, secretPath });
     const response = await responded;
     clearInterval(timer);
     return response;

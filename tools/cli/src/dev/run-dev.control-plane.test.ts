@@ -23,15 +23,17 @@ const files = {
   "gatewright.yaml": `
 webhooks:
   pods.example.com:
-    plugins: [{ plugin: ./no-host-network.ts }]`,
+    plugins: [{ plugin: ./no-host-network.ts, services: { scanner: { url: "http://127.0.0.1:1" } } }]`,
   "no-host-network.ts": `
 import { definePlugin } from ${JSON.stringify(import.meta.resolve("@gatewright/core"))};
 import { message } from "./message.ts";
 export default definePlugin({
   name: "no-host-network",
+  services: ["scanner"],
   validate: {
     on: { "v1/pods": ["CREATE"] },
-    async handle({ object }, { deny }) {
+    async handle({ object }, { deny, services }) {
+      if (object.metadata.generateName === "scan-") return deny(await services.scanner.json("/"));
       while (object.metadata.generateName === "loop-") {}
       if (object.metadata.generateName === "timer-") await new Promise(() => setTimeout(() => { for (;;); }));
       if (object.spec.hostNetwork) deny(message);
@@ -39,6 +41,7 @@ export default definePlugin({
   },
 });`,
   "message.ts": 'export const message = "version 0";',
+  "scanner.mock.ts": 'export default (): string => "mock 0";',
 };
 
 /** Returns a kubeconfig with a context for each server. */
@@ -114,15 +117,15 @@ describe("gatewright dev", () => {
     let running: Awaited<ReturnType<typeof startDev>>;
     before(async () => {
       folder = await createFolder(files);
-      running = await startDev(folder);
+      running = await startDev(folder, ["--service", "scanner=scanner.mock.ts"]);
     });
     after(async () => {
       await running.cluster.close();
       await interrupt(running.child);
     });
     const save = (file: string, text: string) => writeFile(join(folder, file), text);
-    const waitForDenial = (text: string) =>
-      waitUntil(async () => (await createPod(running.cluster)).endsWith(text), { what: text });
+    const waitForDenial = (text: string, generateName?: string) =>
+      waitUntil(async () => (await createPod(running.cluster, generateName)).endsWith(text), { what: text });
 
     it("hot reloads a saved file without dropping requests", async () => {
       const responses = new Set<string>();
@@ -137,6 +140,15 @@ describe("gatewright dev", () => {
       isOver = true;
       await requests;
       for (const response of responses) expect(response).to.match(/denied the request: version \d+$/);
+    });
+
+    it("uses the mock of --service instead of the configured service, and reloads it", async () => {
+      await save("scanner.mock.ts", 'export default (): string => "mock 1";');
+      await waitForDenial("mock 1", "scan-");
+      await save("scanner.mock.ts", 'export default "mock 2";');
+      await running.waitForOutput("--service scanner: scanner.mock.ts must export a function");
+      await save("scanner.mock.ts", files["scanner.mock.ts"]);
+      await waitForDenial("mock 0", "scan-");
     });
 
     it("keeps the previous plugins if a saved file has an error, or the API server rejects its webhooks", async () => {
@@ -267,7 +279,7 @@ describe("gatewright dev", () => {
         "gatewright.yaml": `${files["gatewright.yaml"]}\ncluster: { kubeconfig: other.yaml }`,
         "no-host-network.ts": files["no-host-network.ts"]
           .replace("validate:", 'reads: { "v1/namespaces": () => true }, validate:')
-          .replace("handle({ object }, { deny })", "handle({ object }, { deny, cluster })")
+          .replace("{ deny, services }", "{ deny, cluster }")
           .replace("deny(message)", 'deny((await cluster.get("v1/namespaces", "default")) && message)'),
         "other.yaml": createKubeconfig("production", { production: "https://127.0.0.1:1" }),
       });
@@ -488,7 +500,7 @@ import { defineConfig } from ${JSON.stringify(import.meta.resolve("@gatewright/s
 import { label } from "./label.ts";
 import noHostNetwork from "./no-host-network.ts";
 export default defineConfig({
-  webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },
+  webhooks: { "pods.example.com": { plugins: [{ plugin: noHostNetwork(), services: { scanner: () => null } }] } },
   middleware: [(ctx, next) => (console.log(label, ctx.path), next())],
   deployment: {},
 });`,

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import {
   type AdmissionRequest,
+  type AroundHandler,
   type ClusterConnection,
   type Conversion,
   describeServer,
@@ -12,6 +13,7 @@ import {
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { createPod, createRequest, isCustomGroup, type ServedResource } from "@gatewright/core/k8s";
 import { asAdmissionObject, asKubernetesObject, type ClusterObjects, indexClusterObjects } from "@gatewright/simulator";
+import { createProgressCounter } from "../terminal/progress.ts";
 import { findSystemCreator } from "./find-system-creator.ts";
 import { createsPods, TemplateIndex, WORKLOADS } from "./future-pods.ts";
 import { listInPages, mergeLists } from "./list-in-pages.ts";
@@ -37,10 +39,10 @@ export interface ScanOptions {
   readonly log?: Logger;
   /** Terminates handlers that block the event loop. @default false */
   readonly watchdog?: boolean;
+  readonly aroundHandler?: AroundHandler | undefined;
 }
 
 const PODS = "v1/pods";
-const OBJECTS_PER_PROGRESS_UPDATE = 1000;
 
 const READY_TIMEOUT_MS = 30_000;
 const READY_POLL_MS = 50;
@@ -127,7 +129,7 @@ class ClusterScan {
   }
 
   #startPlugins(selected: ScanOptions["webhooks"], objects: ClusterObjects): Promise<ScanReviewer> {
-    const { webhooks, configurations, conversions, watchdog, log } = this.#options;
+    const { webhooks, configurations, conversions, watchdog, log, aroundHandler } = this.#options;
     // Plugins also see the selectors of webhooks that aren't part of the scan.
     const otherNamespaceSelectors = Object.fromEntries(
       Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>
@@ -135,10 +137,8 @@ class ClusterScan {
       ),
     );
     const cluster = toReadOnly(this.#connection, this.#options);
-    return startReviews(selected, { cluster, otherNamespaceSelectors, watchdog, ...(log && { log }) }, configurations, {
-      objects,
-      conversions,
-    });
+    const options = { cluster, otherNamespaceSelectors, watchdog, observer: { aroundHandler }, ...(log && { log }) };
+    return startReviews(selected, options, configurations, { objects, conversions });
   }
 
   /** Reviews the Pods that workloads would create, and then the existing objects. */
@@ -181,9 +181,9 @@ class ClusterScan {
 
   /** Yields the objects in the scanned namespaces that aren't terminating. */
   async *#listActive(resource: string): AsyncGenerator<KubernetesObject, void> {
-    let count = 0;
+    const countObject = createProgressCounter((count) => this.#options.showProgress(`checked ${count} ${resource}`));
     for await (const object of this.#tryList(resource, this.#options.namespace)) {
-      if (++count % OBJECTS_PER_PROGRESS_UPDATE === 0) this.#options.showProgress(`checked ${count} ${resource}`);
+      countObject();
       if (object.metadata?.deletionTimestamp === undefined) yield object;
     }
   }

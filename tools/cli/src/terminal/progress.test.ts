@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { withProgress } from "./progress.ts";
+import { createProgressCounter, withProgress } from "./progress.ts";
 
 describe("withProgress(terminal, step, work)", () => {
   it("prints each step once, in its own line, without a terminal", async () => {
@@ -27,5 +27,26 @@ describe("withProgress(terminal, step, work)", () => {
     // Cut out everything from the first elapsed time to the last one, because the number of redraws varies.
     const [first, last] = terminal.errWithProgress().split(/\d+ s.*\d s/s);
     expect([first, last]).to.deep.equal(["\rreading … ", "\u001B[K\r\u001B[K"]);
+  });
+});
+
+describe("createProgressCounter(show)", () => {
+  function listShown(objects: number, msPerObject: number): number[] {
+    const shown: number[] = [];
+    let now = 0;
+    const countObject = createProgressCounter(
+      (count) => shown.push(count),
+      () => now,
+    );
+    for (let index = 0; index < objects; index++) {
+      now += msPerObject;
+      countObject();
+    }
+    return shown;
+  }
+
+  it("shows every thousandth of fast objects, and slow ones every few seconds", () => {
+    expect(listShown(2500, 1)).to.deep.equal([1000, 2000]);
+    expect(listShown(7, 2000)).to.deep.equal([3, 6]);
   });
 });

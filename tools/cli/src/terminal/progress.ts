@@ -5,12 +5,25 @@ export const CLEAR_LINE = "\r\u001B[K";
 
 const DEFAULT_DELAY_MS = 1000;
 const REDRAW_INTERVAL_MS = 250;
+const OBJECTS_PER_UPDATE = 1000;
+const MAX_UPDATE_INTERVAL_MS = 5000;
 
 /**
  * Function that shows the current step of a command, such as "waiting for 2 of 3 replicas". The new text replaces the
  * previous one.
  */
 export type ShowProgress = (step: string) => void;
+
+/** Returns a function that counts an object. It shows every thousandth count, and more if the objects are slow. */
+export function createProgressCounter(show: (count: number) => void, now = () => performance.now()): () => void {
+  let count = 0;
+  let shownAt = now();
+  return () => {
+    if (++count % OBJECTS_PER_UPDATE !== 0 && now() - shownAt < MAX_UPDATE_INTERVAL_MS) return;
+    shownAt = now();
+    show(count);
+  };
+}
 
 /**
  * Runs `work`, and shows the current step on standard error if the work takes long. On a terminal, the progress is one

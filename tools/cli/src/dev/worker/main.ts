@@ -7,6 +7,7 @@ import { createServer, type Server } from "node:http";
 import { close as closeDebugger, open as openDebugger } from "node:inspector";
 import { registerHooks } from "node:module";
 import type { AddressInfo } from "node:net";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ClusterConnection, Logger, ServerOptions, Webhooks } from "@gatewright/core";
 import { loadWebhooks } from "@gatewright/core/config";
@@ -56,18 +57,14 @@ registerHooks({
 
 /** Loads the plugins and serves them. Then reports `ready`, and handles the commands of the parent process. */
 async function load(message: LoadMessage): Promise<void> {
-  const { config, skip, isLocalCluster, secretPath } = message;
+  const { config, isLocalCluster, secretPath } = message;
   onPluginCode((plugin) => send({ type: "loading", plugin }));
   const tsconfig = findTsconfig(config);
   if (tsconfig !== undefined) {
     send({ type: "file", path: tsconfig });
     await registerTsxForDebugging(tsconfig);
   }
-  const inspected = await inspectConfigFile(config, {
-    ...configLoaders,
-    env: process.env,
-    skip,
-  });
+  const inspected = await loadConfig(message);
   const { file } = inspected;
   const { webhooks: selected, skippedPlugins } = isLocalCluster
     ? { webhooks: inspected.options.webhooks, skippedPlugins: [] }
@@ -93,6 +90,15 @@ async function load(message: LoadMessage): Promise<void> {
   const { port } = server.address() as AddressInfo;
   const ownEndpoints = crdWebhook?.endpoints ?? [];
   send({ type: "ready", requirements, port, endpoints, ownEndpoints, conversions, skippedPlugins });
+}
+
+async function loadConfig({ config, skip, service, cwd }: LoadMessage): Promise<InspectedConfigFile> {
+  const inspected = await inspectConfigFile(config, { ...configLoaders, env: process.env, skip });
+  if (service === undefined) return inspected;
+  const { isUrl, replaceServices } = await import("../../services/replace-services.ts");
+  // Watch a missing mock too, so that creating it triggers a reload.
+  for (const [, target] of service) if (!isUrl(target)) send({ type: "file", path: resolve(cwd, target) });
+  return replaceServices(inspected, service, cwd);
 }
 
 /** Sets up the plugins, and sends each of their reviews to the parent process. */

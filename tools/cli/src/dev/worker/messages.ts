@@ -2,6 +2,7 @@
 import type { AdmissionRequest, ConversionEndpoint, WebhookEndpoint } from "@gatewright/core";
 import type { RecordedReview } from "@gatewright/inspector";
 import type { ClusterOptions, ServerIdentity } from "../../arguments/cluster.ts";
+import type { ServiceTargets } from "../../arguments/options.ts";
 import type { PluginRead } from "../missing-resources.ts";
 
 /** What the plugins of a configuration file need from the cluster. */
@@ -23,6 +24,9 @@ export type ToWorker =
       readonly config: string;
       /** Plugins to leave out. */
       readonly skip?: readonly string[] | undefined;
+      readonly service?: ServiceTargets | undefined;
+      /** The base for the paths in `service`. */
+      readonly cwd: string;
       /** Whether `gatewright dev` started the cluster. Only then do plugins reconcile, and are Events written. */
       readonly isLocalCluster: boolean;
       /** First part of all URL paths. Without it, other users of this machine could send reviews. */

@@ -77,11 +77,11 @@ function formatPlace({ file, line, column }: Place): string {
 
 function formatMessage(
   object: ObjectReview,
-  { kind, plugin, enforcement, message, place }: ReviewMessage,
+  { kind, plugin, enforcement, message, place, service }: ReviewMessage,
   paint: Paint,
 ): string {
   const isEnforced = enforcement === "enforce";
-  const [mark, style] = isEnforced ? MARKS[kind] : MARKS.warning;
+  const [mark, style] = isEnforced || service !== undefined ? MARKS[kind] : MARKS.warning;
   const pluginLabel = isEnforced ? plugin : `${plugin} (enforcement: ${enforcement})`;
   const objectLabel = paint("heading", oneLine(formatName(object)));
   const heading = `${paint(style, mark)} ${formatPlace(place)}  ${objectLabel}  ${pluginLabel}`;
@@ -118,6 +118,7 @@ function formatSummary({ objects, unchecked, errors }: ReviewReport, paint: Pain
 }
 
 /** Returns whether `kubectl apply` would show a plugin's message to the user as a warning. */
-export function isWarning({ kind, enforcement }: ReviewMessage): boolean {
+export function isWarning({ kind, enforcement, service }: ReviewMessage): boolean {
+  if (service !== undefined) return false;
   return enforcement === "warn" || (kind === "warning" && enforcement === "enforce");
 }

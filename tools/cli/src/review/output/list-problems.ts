@@ -46,7 +46,8 @@ export function formatName({ kind, namespace, name }: Pick<ObjectReview, "kind" 
   return `${kind} ${namespace === "" ? "" : `${namespace}/`}${name}`;
 }
 
-function getLevel({ kind, enforcement }: ReviewMessage): Problem["level"] {
+function getLevel({ kind, enforcement, service }: ReviewMessage): Problem["level"] {
+  if (service !== undefined) return "error";
   if (enforcement === "audit") return "note";
   return enforcement === "warn" || kind === "warning" ? "warning" : "error";
 }
