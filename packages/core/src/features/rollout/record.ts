@@ -4,7 +4,7 @@
  *
  * The record is a stored format that older versions read too: only add optional fields.
  */
-import { createHmac } from "node:crypto";
+import { createHmac, hash as digest } from "node:crypto";
 import { isPlain, isRecord } from "../../json/values.ts";
 import type { Rule } from "../../k8s/rule.ts";
 import { isApplied } from "../../review/enforcement.ts";
@@ -19,8 +19,8 @@ export interface RegistrationRecord {
   /** Identifies the key of the `options` hashes. Hashes with different keys can't be compared. */
   readonly keyId: string;
   readonly calls: readonly RecordedCall[];
-  /** A keyed hash for each service of each enforced plugin, in any phase. Missing if there are none. */
-  readonly services?: readonly string[];
+  /** A hash for each service of each enforced plugin, in any phase. Missing if there are none. */
+  readonly services?: readonly string[] | undefined;
   /** Only in the validating record, and only if `gatewright-server` runs a configuration module in a Deployment. */
   readonly sources?: RecordedSources | undefined;
 }
@@ -75,7 +75,7 @@ export function createRecord(webhooks: readonly RunningWebhook[], phase: Phase, 
   const calls = listOwnCalls(webhooks, phase, secret).map(({ call }) => call);
   // Warn mode doesn't show that a service works, because its failures stall no rollout.
   const services = listEnforced(webhooks).flatMap((plugin) =>
-    Object.keys(plugin.serviceSettings).map((service) => hashService(plugin, service, secret)),
+    Object.keys(plugin.serviceSettings).map((service) => hashService(plugin, service)),
   );
   return { phase, keyId: getKeyId(secret), calls, ...(services.length > 0 && { services }) };
 }
@@ -84,9 +84,12 @@ export function listEnforced(webhooks: readonly RunningWebhook[]): RunningPlugin
   return webhooks.flatMap(({ plugins }) => plugins).filter(({ enforcement }) => enforcement === "enforce");
 }
 
-/** Returns an entry of the record's `services`. It covers the settings, but not the contents of their files. */
-export function hashService({ name, serviceSettings }: RunningPlugin, service: string, secret: string): string {
-  return hash(stringify([name, service, serviceSettings[service]]), secret);
+/**
+ * Returns an entry of the record's `services`. The settings only name the files with credentials, so it needs no secret.
+ * That keeps it comparable when the certificate's key changes during an outage.
+ */
+export function hashService({ name, serviceSettings }: RunningPlugin, service: string): string {
+  return digest("sha256", stringify([name, service, serviceSettings[service]])).slice(0, 16);
 }
 
 export function getKeyId(secret: string): string {

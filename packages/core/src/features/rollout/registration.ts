@@ -51,7 +51,7 @@ export interface Registration {
    * and undefined if the record is unknown. Never rejects.
    */
   findRecord(id: string): Promise<RegistrationRecord | "current" | undefined>;
-  /** Returns the records of the webhooks that are registered now. */
+  /** Returns this installation's records that are registered now. */
   getRecords?(): readonly RegistrationRecord[];
   /** Returns why the API server should not call this server yet; empty if it can. */
   unready(): string[];

@@ -1,7 +1,6 @@
 import type { ResolvedPath } from "../../http/http-handler.ts";
 import type { CertificateSource } from "../../tls/certificate-source.ts";
-import type { RunningPlugin } from "../../webhook/running-plugin.ts";
-import { createRecord, hashService } from "./record.ts";
+import { createRecord } from "./record.ts";
 import { getRecordId, toPlainPath } from "./record-paths.ts";
 import { createRecordedRoutes, type RunningVersion } from "./recorded-routes.ts";
 import type { Registration, RegistrationContext, RegistrationProvider } from "./registration.ts";
@@ -19,9 +18,7 @@ export class Rollout {
   constructor(version: RunningVersion, certificate: CertificateSource) {
     this.#version = version;
     this.#certificate = certificate;
-    this.#selfTest = new SelfTest(version.pipeline, version.log, (plugin, service) =>
-      this.#isRegistered(plugin, service),
-    );
+    this.#selfTest = new SelfTest(version.pipeline, version.log, () => this.registration?.getRecords?.() ?? []);
     this.#getRecordedRoute = createRecordedRoutes(version, () => this.registration, this.#getSecret);
   }
 
@@ -63,12 +60,6 @@ export class Rollout {
     if (reasons.length === 0) reasons.push(...(await this.#selfTest.run(url)));
     if (reasons.length === 0) reasons.push(...((await this.registration?.checkValidity()) ?? []));
     return reasons;
-  }
-
-  /** Returns whether the registered version enforces a plugin with the same settings of a service. */
-  #isRegistered(plugin: RunningPlugin, service: string): boolean {
-    const own = hashService(plugin, service, this.#getSecret());
-    return this.registration?.getRecords?.().some(({ services }) => services?.includes(own)) ?? false;
   }
 
   /** The certificate's key is the only secret that the replicas of all versions share. */

@@ -14,9 +14,10 @@ import type { PluginError } from "../../../review/handler/plugin-error.ts";
 import type { Reviewer, ReviewHandler } from "../../../review/reviewer.ts";
 import type { RunningWebhook } from "../../../webhook/running-plugin.ts";
 import { OutageError } from "../../cluster/cache/outage.ts";
+import type { RegistrationRecord } from "../record.ts";
 import { selfTestLogKeys } from "./limit-log.ts";
 import { findUnmetSetting, listSamples } from "./select-samples.ts";
-import { type IsRegistered, ServiceCheck } from "./service-check.ts";
+import { ServiceCheck, type ServiceFailure } from "./service-check.ts";
 
 /**
  * How often an attempt sends each sample. The second round finds a plugin that works only once. More rounds could use up
@@ -40,9 +41,9 @@ export class SelfTest {
   /** Keyed by secret URL paths, which need no client certificate and whose reviews aren't logged. */
   readonly #handlers = new Map<string, ReviewHandler>();
   readonly #requests: { path: string; body: string }[] = [];
-  /** The plugins that failed in the latest attempt, each with its reason for `/readyz`. */
-  readonly #failedPlugins = new Map<string, string>();
-  /** The plugin name and error code of each logged failure, so that repeated samples log it only once. */
+  /** The reason for `/readyz` of each plugin, or service of a plugin, that failed in the latest attempt. */
+  readonly #failures = new Map<string, string>();
+  /** The plugin, and the error code or the service, of each logged failure, so that it's logged only once. */
   readonly #loggedErrors = new Set<string>();
   readonly #pluginLogKeys = new Set<string>();
   #pendingAttempt: Promise<void> | undefined;
@@ -51,10 +52,10 @@ export class SelfTest {
   constructor(
     { reviewers, webhooks }: { reviewers: ReadonlyMap<string, Reviewer>; webhooks: readonly RunningWebhook[] },
     log: Logger,
-    isRegistered: IsRegistered,
+    getRecords: () => readonly RegistrationRecord[],
   ) {
     this.#log = log;
-    this.#services = new ServiceCheck(webhooks, isRegistered);
+    this.#services = new ServiceCheck(webhooks, getRecords);
     const secretPrefix = `/${randomUUID()}`;
     for (const [path, reviewer] of reviewers) this.#addWebhook(secretPrefix + path, reviewer);
   }
@@ -99,22 +100,41 @@ export class SelfTest {
   #recordError(webhook: string, { operation, resource }: AdmissionRequest, error: PluginError): void {
     const { plugin, code, cause, service } = error;
     // Ignore writes that only failed because the samples are dry runs, and outages that affect the old replicas too.
-    if (code === "GW_DRY_RUN_WRITE" || cause instanceof OutageError || this.#services.excuses(error)) return;
-    this.#failedPlugins.set(plugin, `plugin ${plugin} failed the self-test${service ? `: ${service.message}` : ""}`);
-    const errorKey = plugin + code;
-    if (this.#loggedErrors.has(errorKey)) return;
-    this.#loggedErrors.add(errorKey);
-    this.#log.error(
-      { webhook, plugin, code, operation, resource, cause: formatCause(cause) },
-      "the plugin failed the server's self-test; fix the plugin, or make it ignore the user gatewright:self-test",
+    if (code === "GW_DRY_RUN_WRITE" || cause instanceof OutageError) return;
+    if (service === undefined) {
+      this.#failures.set(plugin, `plugin ${plugin} failed the self-test`);
+      this.#logOnce(
+        plugin + code,
+        { webhook, plugin, code, operation, resource, cause: formatCause(cause) },
+        "the plugin failed the server's self-test; fix the plugin, or make it ignore the user gatewright:self-test",
+      );
+    } else if (!this.#services.excuses({ plugin, service })) {
+      this.#recordServiceFailure({ plugin, service }, { webhook, operation, resource });
+    }
+  }
+
+  #recordServiceFailure({ plugin, service: { service, message } }: ServiceFailure, sample?: object): void {
+    const key = `${plugin} ${service}`;
+    this.#failures.set(key, `plugin ${plugin} failed the self-test: ${message}`);
+    this.#logOnce(
+      sample === undefined ? key : `${key} sample`,
+      { ...sample, plugin, code: "GW_SERVICE", service, cause: message },
+      "the plugin failed the server's self-test; check the service and its settings, or roll the plugin out in warn mode",
     );
+  }
+
+  /** The kubelet's event for a failed probe doesn't include the response, so the log must have the reason too. */
+  #logOnce(key: string, fields: object, message: string): void {
+    if (this.#loggedErrors.has(key)) return;
+    this.#loggedErrors.add(key);
+    this.#log.error(fields, message);
   }
 
   /** Sends the samples, and returns the reasons why the self-test failed, or an empty list. */
   async #attempt(url: string): Promise<string[]> {
-    this.#failedPlugins.clear();
-    const serviceFailures = await this.#services.probe();
-    if (serviceFailures.length > 0) return serviceFailures;
+    this.#failures.clear();
+    for (const failure of await this.#services.probe()) this.#recordServiceFailure(failure);
+    if (this.#failures.size > 0) return [...this.#failures.values()];
     let blockedMs: number;
     try {
       blockedMs = await measureLongestBlock(() => this.#sendSamples(url));
@@ -122,7 +142,7 @@ export class SelfTest {
       this.#log.error({ err }, "the server cannot call itself");
       return ["the server cannot call itself"];
     }
-    const reasons = [...this.#failedPlugins.values()];
+    const reasons = [...this.#failures.values()];
     if (blockedMs > MAX_BLOCK_MS) reasons.push("a plugin is blocking the event loop");
     if (hasTooLittleMemory()) reasons.push("the container's memory limit is too low");
     return reasons;
@@ -132,7 +152,7 @@ export class SelfTest {
     // Skip verification, because the certificate is issued for the Service rather than for the local address.
     const agent = new Agent({ keepAlive: true, maxSockets: 8, rejectUnauthorized: false });
     try {
-      for (let round = 0; round < ROUNDS && this.#failedPlugins.size === 0; round++) {
+      for (let round = 0; round < ROUNDS && this.#failures.size === 0; round++) {
         await Promise.all(this.#requests.map(({ path, body }) => post(agent, url + path, body)));
       }
     } finally {
