@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { RegistrationRecord } from "@gatewright/core/config";
-import { getIdPrefix, identifyRecord, readRecord } from "../configurations/record.ts";
+import { getIdPrefix, identifyRecord, readRecord, type StoredRecord } from "../configurations/record.ts";
 import { belongsToInstallation, type LiveConfiguration, PHASES } from "../configurations/webhook-configurations.ts";
 import type { RegistrationTask } from "../registration/registrar.ts";
 import { listExisting, readConfigurations } from "../registration/write-configurations.ts";
@@ -25,8 +25,13 @@ export class KnownRecords {
     this.#ownIds = PHASES.map((phase) => identifyRecord(task.getRecord(phase), name).id);
   }
 
+  /** Returns the record of a webhook configuration, unless that belongs to another installation. */
+  read(live: LiveConfiguration): StoredRecord | undefined {
+    return belongsToInstallation(live, this.#task.settings.installation) ? readRecord(live) : undefined;
+  }
+
   add(live: LiveConfiguration): void {
-    const record = belongsToInstallation(live, this.#task.settings.installation) ? readRecord(live) : undefined;
+    const record = this.read(live);
     if (record !== undefined) this.#records.set(record.id, record);
   }
 
