@@ -1,9 +1,3 @@
-import { once } from "node:events";
-import { writeFile } from "node:fs/promises";
-import type { RequestListener } from "node:http";
-import { createServer, type Server } from "node:https";
-import type { AddressInfo } from "node:net";
-import { join } from "node:path";
 import { mock } from "node:test";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
@@ -12,6 +6,7 @@ import { createRegistration } from "../../../../test/registration.ts";
 import { type TestServer, until, useServers, WEBHOOK } from "../../../../test/servers.ts";
 import { stopClock } from "../../../../test/stopped-clock.ts";
 import { createAuthority, temporaryFolders } from "../../../../test/test-authority.ts";
+import { type TestService, TOKEN, useServices } from "../../../../test/test-service.ts";
 import { definePlugin, type Plugin } from "../../../plugin/define-plugin.ts";
 import type { Service, ServiceSettings } from "../../../plugin/service-types.ts";
 import type { ServerOptions } from "../../../server/options.ts";
@@ -53,41 +48,24 @@ async function readReadiness({ call }: TestServer): Promise<string> {
 describe("the self-test of a plugin's services", () => {
   const start = useServers();
   const createFolder = temporaryFolders();
-  let service: Server;
-  let settings: Required<Pick<ServiceSettings, "url" | "tokenFile" | "caFile">>;
-  let calls: string[];
-  let respond: RequestListener;
+  const { startService, write } = useServices();
+  let service: TestService;
+  let settings: TestService["settings"];
+  const listCalls = () => service.received.map(({ method, url }) => `${method} ${url}`);
 
   /** Sets the status of the probe's path, and that of the plugin's. */
   function answer(probeStatus: number, sampleStatus = probeStatus, body: object = { critical: 0 }): void {
-    respond = ({ url }, response) =>
+    service.answer = (response, { url }) =>
       response.writeHead(url === "/api" ? probeStatus : sampleStatus).end(JSON.stringify(body));
-  }
-
-  function stopService(): void {
-    // Keep the port, so that no other test's server gets it.
-    service.prependListener("connection", (socket) => socket.destroy());
   }
 
   beforeEach(async () => {
     stopClock();
-    const [folder, authority] = await Promise.all([createFolder(), createAuthority()]);
-    calls = [];
+    service = await startService();
+    ({ settings } = service);
     answer(200);
-    service = createServer(await authority.issue(), (request, response) => {
-      calls.push(`${request.method} ${request.url} ${request.headers.authorization}`);
-      respond(request, response);
-    });
-    await once(service.listen(0, "127.0.0.1"), "listening");
-    const url = `https://127.0.0.1:${(service.address() as AddressInfo).port}/api`;
-    settings = { url, tokenFile: join(folder, "token"), caFile: join(folder, "ca.crt") };
-    await writeFile(settings.tokenFile, "s3cret");
-    await writeFile(settings.caFile, authority.cert);
   });
-  afterEach(() => {
-    mock.timers.reset();
-    service.close().closeAllConnections();
-  });
+  afterEach(() => mock.timers.reset());
 
   function version(entry: Partial<PluginEntry> = {}, changes: Partial<ServiceSettings> = {}, name = WEBHOOK): Webhooks {
     const services = { scanner: { ...settings, ...changes } };
@@ -116,8 +94,8 @@ describe("the self-test of a plugin's services", () => {
     it(`passes if the service's URL answers ${status}`, async () => {
       answer(status, 200);
       expect(await rollOut(version())).to.equal("ok");
-      const sample = "GET /api/scan Bearer s3cret";
-      expect(calls).to.deep.equal(["GET /api Bearer s3cret", sample, sample]);
+      expect(listCalls()).to.deep.equal(["GET /api", "GET /api/scan", "GET /api/scan"]);
+      expect(service.received[0]?.headers.authorization).to.equal(`Bearer ${TOKEN}`);
     });
   }
 
@@ -143,12 +121,11 @@ describe("the self-test of a plugin's services", () => {
   });
 
   it("stalls for an untrusted certificate, and sends no token", async () => {
-    const caFile = `${settings.caFile}.other`;
-    await writeFile(caFile, (await createAuthority("Other CA")).cert);
+    const caFile = write("other.crt", (await createAuthority("Other CA")).cert);
     expect(await rollOut(version({}, { caFile }), version())).to.equal(
       stalled("cannot be reached (UNABLE_TO_GET_ISSUER_CERT_LOCALLY)"),
     );
-    expect(calls).to.deep.equal([]);
+    expect(listCalls()).to.deep.equal([]);
   });
 
   it("stalls while the token file is missing, even with the registered settings", async () => {
@@ -156,7 +133,7 @@ describe("the self-test of a plugin's services", () => {
     const webhooks = version({ plugin: calling(async () => {}) }, { tokenFile });
     const server = await startRollout(webhooks, [await record(webhooks)]);
     expect(await readReadiness(server)).to.equal(stalled("has a missing or malformed token or certificate"));
-    await writeFile(tokenFile, "s3cret");
+    write("token.unmounted", TOKEN);
     await until("the server is ready", async () => (await readReadiness(server)) === "ok");
   });
 
@@ -194,7 +171,7 @@ describe("the self-test of a plugin's services", () => {
     expect(await rollOut(version({ plugin: calling(reserve) }))).to.equal(
       "not ready: plugin scan failed the self-test",
     );
-    expect(calls).to.deep.equal(["GET /api Bearer s3cret", "GET /api Bearer s3cret"]);
+    expect(listCalls()).to.deep.equal(["GET /api", "GET /api"]);
   });
 
   for (const isRegistered of [false, true]) {
@@ -203,15 +180,15 @@ describe("the self-test of a plugin's services", () => {
       const server = await startRollout(webhooks, isRegistered ? [await record(webhooks)] : []);
       mock.timers.enable({ apis: ["setTimeout"] });
       // Reach the time limit of the probe, or that of a call shortly before the plugin's.
-      respond = ({ url }) => mock.timers.tick(url === "/api" ? 5_000 : 1_900);
+      service.answer = (_, { url }) => mock.timers.tick(url === "/api" ? 5_000 : 1_900);
       const expected = isRegistered ? /^ok$/ : /plugin scan failed .*: service "scanner" did not answer within/;
       expect(await readReadiness(server)).to.match(expected);
-      expect(calls).to.have.length(isRegistered ? 3 : 1);
+      expect(listCalls()).to.have.length(isRegistered ? 3 : 1);
     });
   }
 
   describe("in an outage", () => {
-    beforeEach(stopService);
+    beforeEach(() => void (service.answer = (response) => response.destroy()));
     const DOWN = stalled("cannot be reached (ECONNRESET)");
     const exceptions = [{ namespace: "shop", reason: "outage", until: "2099-12-31" }];
 
