@@ -16,14 +16,15 @@ import {
 import type { RegistrationContext } from "@gatewright/core/config";
 import { expectStandby, listApplyManagers, readStoredObjects, useStoredCluster } from "@gatewright/test-helpers/stored";
 import { createFakeCluster } from "@gatewright/testing";
+import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
 import { createRegistration } from "../../core/test/registration.ts";
 import { createReview } from "../../core/test/reviews.ts";
 import { fingerprints } from "../test/certificate-servers.ts";
-import { untilCurrent } from "../test/installation.ts";
+import { setRolloutStatus, untilCurrent } from "../test/installation.ts";
 import { readRegistered, startTestRegistration, type TestRegistration } from "../test/registering.ts";
-import { readRecord } from "./configurations/record.ts";
+import { identifyRecord, readRecord } from "./configurations/record.ts";
 import type { LiveConfiguration } from "./configurations/webhook-configurations.ts";
 import { registerWebhooks, selfManagedCertificate } from "./index.ts";
 import {
@@ -68,9 +69,9 @@ function startServer(cluster: ClusterConnection, options: Partial<ServerOptions>
 }
 
 /** Returns what a server with these webhooks would register. */
-async function describeWebhooks(current: ServerOptions["webhooks"]) {
+async function describeWebhooks(current: ServerOptions["webhooks"], cluster: ClusterConnection = createFakeCluster()) {
   const context = Promise.withResolvers<RegistrationContext>();
-  const server = await startServer(createFakeCluster(), {
+  const server = await startServer(cluster, {
     webhooks: current,
     registration: async (given) => (context.resolve(given), createRegistration()),
   });
@@ -254,10 +255,83 @@ describe("the record of a registration in format 1", () => {
     expect(after).to.containSubset(before).and.have.property("sources");
   });
 
+  it("has the same IDs and hashes today, for plugins without services", async () => {
+    const checks = definePlugin({ name: "checks", validate: hook });
+    const current: ServerOptions["webhooks"] = {
+      "label.example.com": { plugins: [label({ value: "stored" })] },
+      "checks.example.com": {
+        namespaceSelector: { matchLabels: { team: "a" } },
+        objectSelector: { matchExpressions: [{ key: "skip", operator: "DoesNotExist" }] },
+        matchConditions: [{ name: "named", expression: "has(request.name)" }],
+        disableDefaultExclusions: ["kube-system"],
+        plugins: [checks(), deny()],
+      },
+      "trial.example.com": { enforcement: "warn", plugins: [checks()] },
+    };
+    const { getRecord } = await describeWebhooks(current, openCluster([secret]));
+    const records = (["mutate", "validate"] as const).map((phase) => identifyRecord(getRecord(phase), "gatewright"));
+    expect(JSON.parse(JSON.stringify(records))).to.deep.equal(configurations.map(readRecord));
+  });
+
   for (const [value, expected] of Object.entries({ stored: /^200 .*"patch"/, changed: /^500 .*GW_VERSION_MISMATCH/ })) {
     it(`recognizes a mutator's ${value} options`, async () => {
       const narrowed = { plugins: [label({ value })], objectSelector: { matchLabels: { app: "web" } } };
       expect(await send(labelPath, { "label.example.com": narrowed })).to.match(expected);
+    });
+  }
+});
+
+describe("the record of a registration in format 3", () => {
+  const openCluster = useStoredCluster();
+  const [stored] = readStoredObjects("format-3/webhook-configurations-record.json") as [KubernetesObject];
+  const scanner = { url: "https://127.0.0.1:1/api", tokenFile: "/etc/scanner/token", caFile: "/etc/scanner/ca.crt" };
+  const scan = definePlugin({ name: "scan", services: ["scanner", "ledger"], validate: hook });
+  const trial = definePlugin({ name: "trial", services: ["scanner"], validate: hook });
+
+  /** With the stored URL, these are the webhooks of the server that wrote the fixture. */
+  const withLedger = (url: string): ServerOptions["webhooks"] => ({
+    "services.example.com": {
+      plugins: [
+        { plugin: scan(), services: { scanner, ledger: { url } } },
+        { plugin: trial(), services: { scanner }, enforcement: "warn" },
+      ],
+    },
+  });
+
+  it("has the same ID and hashes today", async () => {
+    const { getRecord } = await describeWebhooks(withLedger("http://127.0.0.1:1"), openCluster([secret]));
+    expect(JSON.parse(JSON.stringify(identifyRecord(getRecord("validate"), "gatewright")))).to.deep.equal(
+      readRecord(stored),
+    );
+  });
+
+  it("keeps its ID if a service's settings change", async () => {
+    const { getRecord } = await describeWebhooks(withLedger("http://127.0.0.1:1/v2"), openCluster([secret]));
+    const { id, services } = identifyRecord(getRecord("validate"), "gatewright");
+    expect(id).to.equal(readRecord(stored)?.id);
+    expect(services).not.to.deep.equal(readRecord(stored)?.services);
+  });
+
+  for (const [url, excusal] of Object.entries({
+    "http://127.0.0.1:1": "excuses",
+    "http://127.0.0.1:1/v2": "doesn't excuse",
+  })) {
+    it(`${excusal} an outage of ${url} in a rollout`, async () => {
+      const cluster = openCluster([secret, ...readStoredObjects("format-1/installation.json"), stored]);
+      await setRolloutStatus(cluster, { replicas: 3 });
+      const registration = registerWebhooks({
+        url: "https://127.0.0.1:18443",
+        deployment: { name: "gatewright", namespace },
+      });
+      const server = await startServer(cluster, { webhooks: withLedger(url), registration });
+      const readFailures = async () => {
+        const options = { agent: false, rejectUnauthorized: false };
+        const [response] = await once(request(`${server.url}/readyz`, options).end(), "response");
+        return (await text(response)).match(/service "\w+"/g);
+      };
+      // The scanner always fails, because its files are missing.
+      const failures = await waitUntil(readFailures, { what: "the self-test" }).finally(() => server.close());
+      expect(failures).to.deep.equal(['service "scanner"', ...(excusal === "excuses" ? [] : ['service "ledger"'])]);
     });
   }
 });
