@@ -7,6 +7,7 @@ import type {
   KubernetesObject,
   Plugin,
   PluginEntry,
+  ServiceMock,
   WebhookOptions,
 } from "@gatewright/core";
 import { isPlugin } from "@gatewright/core/config";
@@ -18,6 +19,7 @@ import { findDefinition, withDefaults } from "./defaults.ts";
 import { replayChange } from "./replay-change.ts";
 import { type AdmissionRecord, getRejection, toAdmissionRecord } from "./result.ts";
 import { sendRequest, type WebhookResult } from "./send-request.ts";
+import { withMocks } from "./service-mocks.ts";
 
 /** Name of the webhook in which `admit` runs a plugin that has no webhook. */
 export const PLUGINS_WEBHOOK = "plugins.gatewright.dev";
@@ -67,6 +69,11 @@ export interface AdmitOptions {
    */
   cluster?: ClusterSource;
   /**
+   * Mocks that replace these services in every plugin. Not allowed with a pipeline.
+   * @default the `services` of each plugin's entry
+   */
+  services?: Readonly<Record<string, ServiceMock>>;
+  /**
    * The labels of the request's namespace, which each webhook's `namespaceSelector` is matched against.
    * @default the labels of the Namespace in `cluster`; without such a Namespace, only the label with its name
    */
@@ -88,6 +95,7 @@ export interface AdmitOptions {
  * webhooks receive the mutated object, unless the API server would reject it first.
  *
  * @throws ConfigurationError, GatewrightError as `createServer` does at startup
+ * @throws TypeError if a mock is missing or misspelled
  * @throws BadRequestError if a server would not accept `request`
  * @throws Error if only a cluster can evaluate a match condition, or if a conversion fails
  * @example
@@ -107,9 +115,17 @@ export async function admit(
         "admit() cannot take both a pipeline and a cluster: pass the cluster to createPipeline() instead",
       );
     }
+    if (options.services !== undefined) {
+      throw new TypeError(
+        "admit() cannot take both a pipeline and services: list the plugin as { plugin, services } in createPipeline()",
+      );
+    }
     return (await traceRequest(webhooks, request, options)).result;
   }
-  const webhooksByName = isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks;
+  const webhooksByName = withMocks(
+    isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks,
+    options.services,
+  );
   const definition = await findDefinition(request, options.cluster);
   const { cluster, namespaceLabels, close } = await openCluster(webhooksByName, request, options);
   const delayer = new CallDelayer();
@@ -190,7 +206,7 @@ export interface Trace {
   readonly discarded: readonly string[];
 }
 
-interface TraceOptions extends Omit<AdmitOptions, "cluster"> {
+interface TraceOptions extends Omit<AdmitOptions, "cluster" | "services"> {
   /** The CustomResourceDefinition of the request's resource, for its default values and subresources. */
   definition?: KubernetesObject | undefined;
   /** The request as the first webhook gets it. @default the request with its default values */

@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import type { ReviewContext } from "@gatewright/core";
+import type { ReviewContext, Service, ServiceContext } from "@gatewright/core";
 
 /** The order in which the concurrent calls of a handler complete. */
 export type CallOrder = "together" | "oldest first" | "newest first";
@@ -8,8 +8,8 @@ export type CallOrder = "together" | "oldest first" | "newest first";
 const DELAY_MICROTASKS = 1_000;
 
 /**
- * Delays each call of a handler to the cluster, as a cache miss does. A cached result arrives so early that a handler
- * with a missing `await` would still deny in time.
+ * Delays each call of a handler to the cluster or a service, as a network does. A cached or mocked result arrives so
+ * early that a handler with a missing `await` would still deny in time.
  */
 export class CallDelayer {
   order: CallOrder = "together";
@@ -17,7 +17,7 @@ export class CallDelayer {
   hasConcurrentCalls = false;
 
   /** Returns a context whose calls are delayed. */
-  wrap(context: ReviewContext): ReviewContext {
+  wrap(context: ReviewContext & Partial<ServiceContext<string>>): ReviewContext {
     const pending: PromiseWithResolvers<void>[] = [];
     const waitForTurn = (result: Promise<unknown>): Promise<void> => {
       const [oldest] = pending;
@@ -42,7 +42,18 @@ export class CallDelayer {
         return (...args: unknown[]) => delay(member(...args) as Promise<unknown>);
       },
     });
-    return { ...context, cluster, can: (action) => delay(context.can(action)) };
+    const delayService = ({ url, json, fetch }: Service): Service => ({
+      url,
+      json: (...args) => delay(json(...args)),
+      fetch: (...args) => delay(fetch(...args)),
+    });
+    const services = Object.entries(context.services ?? {}).map(([name, service]) => [name, delayService(service)]);
+    return {
+      ...context,
+      ...(context.services && { services: Object.fromEntries(services) }),
+      cluster,
+      can: (action) => delay(context.can(action)),
+    };
   }
 }
 

@@ -1,4 +1,4 @@
-import { definePlugin, type KubernetesObject, type Plugin } from "@gatewright/core";
+import { definePlugin, type KubernetesObject, type Plugin, type ServiceMock } from "@gatewright/core";
 import { type ShiftedClock, withClock } from "./shifted-clock.ts";
 
 type Hook = NonNullable<Plugin["definition"]["reconcile"]>;
@@ -30,13 +30,16 @@ const WRITE_METHODS: readonly PropertyKey[] = ["create", "update", "apply", "del
 export class TimestampMonitor {
   /** The instrumented plugin, to run in `interceptClocks` instead of the original. */
   readonly plugin: Plugin;
+  /** The instrumented mocks, to use instead of the originals. */
+  readonly services: Readonly<Record<string, ServiceMock>>;
   readonly #hook: Hook;
   /** The writes that followed a read of the clock, by the key of the reconciled object. */
   readonly #writes = new Map<string, TimedWrite[]>();
   #isProbing = false;
 
-  constructor(plugin: Plugin, hook: Hook) {
+  constructor(plugin: Plugin, hook: Hook, mocks: Readonly<Record<string, ServiceMock>> = {}) {
     this.#hook = hook;
+    this.services = Object.fromEntries(Object.entries(mocks).map(([name, mock]) => [name, this.#wrapMock(mock)]));
     const handle: Hook["handle"] = (request, context) =>
       this.#isProbing ? this.#probe(request, context) : this.#observe(request, context);
     // Leave an invalid hook to the pipeline's validation.
@@ -55,6 +58,20 @@ export class TimestampMonitor {
   async check(reconcileAll: () => Promise<void>): Promise<void> {
     this.#isProbing = true;
     if (this.#writes.size > 0) await reconcileAll();
+  }
+
+  /** Gives a repeated call the mock's last answer, so that a mock that records writes sees only the real calls. */
+  #wrapMock(mock: ServiceMock): ServiceMock {
+    // Leave an invalid mock to `withMocks`.
+    if (typeof mock !== "function") return mock;
+    const answers = new Map<string, unknown>();
+    return async (request) => {
+      const key = `${request.method} ${request.url}`;
+      if (this.#isProbing) return answers.has(key) ? answers.get(key) : Response.error();
+      const answer = await withClock(undefined, () => mock(request));
+      answers.set(key, answer);
+      return answer;
+    };
   }
 
   async #observe(request: Request, context: Context) {
