@@ -78,8 +78,8 @@ export interface SandboxResponse {
   readonly notes: readonly string[];
   /** The lines that plugins write with `log` and `console`. */
   readonly logs?: readonly string[];
-  /** The name of the user's plugin, and the schema of its configuration. */
-  readonly plugin?: { readonly name: string; readonly schema: Schema | undefined };
+  /** The name of the user's plugin, the schema of its configuration, and whether it declares services. */
+  readonly plugin?: { readonly name: string; readonly schema: Schema | undefined; readonly hasServices: boolean };
   /** The text of `gatewright.yaml`. */
   readonly configFile?: string;
   /** Whether `configFile` puts the built-in policies into warn mode, although the page has enforced them. */

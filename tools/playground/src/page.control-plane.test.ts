@@ -352,6 +352,16 @@ describe("the playground page", () => {
     await waitForResult(page, /the playground has no network.*line 7.*log: a \[1\]\sinfo: {"b":2} c/s);
   });
 
+  it("doesn't check an object that a plugin with a service selects", async () => {
+    await page.goto(playground.toLink({ manifest: DEPLOYMENT, policies: {}, runsCode: true }));
+    await editor("Plugin").focus();
+    await paste(PLUGIN.replace("validate:", 'services: ["quota"], validate:'));
+    await waitForResult(page, /Not checked: Deployment shop.*depends on a service.*it calls the service "quota"/s);
+    await tab("Export").click();
+    await page.getByText("Replace each url under services").first().waitFor();
+    expect(problems).to.deep.equal([]);
+  });
+
   it("explains its limitations, and why the webhook skips an object", async () => {
     await page.goto(`${playground.url}#policy=ingress-hosts`);
     await waitForResult(page, "ingress-hosts reads ingresses. It sees only");

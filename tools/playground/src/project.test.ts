@@ -32,11 +32,30 @@ export default definePlugin({
   },
 });`;
 
+/** Would allow every Pod that the scanner doesn't object to, even in an outage. */
+const toScannerPlugin = (phase: string) => `import { definePlugin, ServiceError } from "@gatewright/core";
+export default definePlugin({
+  name: "scans",
+  services: ["scanner"],
+  ${phase}: {
+    on: { "v1/pods": ["CREATE"] },
+    async handle(_request, { services, deny }) {
+      try {
+        if (await services.scanner.json("/scan")) deny("failed the scan");
+      } catch (error) {
+        if (!(error instanceof ServiceError)) throw error;
+      }
+    },
+  },
+});`;
+
 const toConfigMap = (value: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata:\n  a: ${value}\n`;
 
 /** Writes the exported files, and runs the project's review in this process. */
-async function reviewInProject(state: State, response: SandboxResponse): Promise<ReviewReport> {
-  const { files, reviewArguments } = describeProject(state, response, "my-policies-000000");
+async function reviewInProject(state: State, response: SandboxResponse, scannerMock?: string): Promise<ReviewReport> {
+  const project = describeProject(state, response, "my-policies-000000");
+  const files = [...project.files, ...(scannerMock ? [{ path: "mock.js", text: scannerMock }] : [])];
+  const reviewArguments = [...project.reviewArguments, ...(scannerMock ? ["--service=scanner=mock.js"] : [])];
   await using folder = await mkdtempDisposable(join(tmpdir(), "gatewright-export-"));
   for (const { path, text } of [...files, { path: "package.json", text: JSON.stringify(PACKAGE_JSON) }]) {
     await mkdir(dirname(join(folder.path, path)), { recursive: true });
@@ -115,6 +134,55 @@ describe("an exported project", () => {
     ]);
     const { webhooks } = parseYaml(response.configFile ?? "") as { webhooks: Record<string, { enforcement?: string }> };
     expect(Object.values(webhooks).map(({ enforcement }) => enforcement)).to.deep.equal(["warn", undefined]);
+  });
+
+  describe("with a plugin that declares a service", () => {
+    const toSpec = (image: string) => `{ containers: [{ name: a, image: "${image}" }] }`;
+    const toPod = (image: string) => `{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: ${toSpec(image)} }`;
+    const deployment = `{ apiVersion: apps/v1, kind: Deployment, metadata: { name: a }, spec: { template: { spec: ${toSpec("a:1")} } } }`;
+    const toState = (phase: string, changes: Partial<State>): State => ({
+      ...initialState,
+      policies: { "no-latest-tag": initialState.policies["no-latest-tag"] ?? expect.fail() },
+      code: toScannerPlugin(phase),
+      runsCode: true,
+      ...changes,
+    });
+
+    for (const phase of ["validate", "mutate"]) {
+      for (const webhook of [initialState.webhook, "podTemplates: off\n", "enforcement: audit\n"]) {
+        it(`isn't checked on the page by ${phase}, with ${webhook.trim().split("\n").at(-1)}`, async () => {
+          const manifest = [toPod("a:1"), deployment, toConfigMap("a")].join("\n---\n");
+          const { issues, objects } = await review(toState(phase, { manifest, webhook }));
+          expect(issues).to.deep.equal([]);
+          expect(objects).to.have.length(3);
+          for (const { result, uncheckedReason, findings, output } of objects.slice(0, 2)) {
+            expect([result, output]).to.deep.equal(["unchecked", []]);
+            expect(uncheckedReason).to.contain("depends on a service");
+            expect(findings.map(({ plugin }) => plugin)).to.deep.equal(["scans"]);
+            expect(findings[0]?.message).to.contain('not checked: it calls the service "scanner"');
+          }
+          expect(objects[2]?.uncheckedReason).to.contain("No selected policy");
+        });
+      }
+
+      it(`shows another plugin's denial on the page, beside ${phase}`, async () => {
+        for (const manifest of [toPod("a:latest"), deployment.replace("a:1", "a:latest")]) {
+          const [object] = (await review(toState(phase, { manifest }))).objects;
+          // The mutator could have replaced the tag.
+          expect(object?.result, manifest).to.equal(phase === "mutate" ? "unchecked" : "denied");
+          expect(object?.findings[0]).to.include({ plugin: "no-latest-tag", kind: "denial" });
+        }
+      });
+    }
+
+    it("says what to fill in, and runs the plugin", async () => {
+      const state = toState("validate", { manifest: toPod("a:1") });
+      const response = await review(state);
+      expect(response.configFile).to.contain("url: https://scanner.invalid");
+      expect(describeProject(state, response, "a").notes.at(-1)).to.contain("Replace each url under services");
+      const { objects } = await reviewInProject(state, response, "export default () => true;");
+      expect(objects[0]?.messages.map(({ message }) => message)).to.deep.equal(["failed the scan"]);
+    });
   });
 
   for (const [label, changes] of Object.entries<Partial<State>>({

@@ -13,6 +13,8 @@ const MANIFEST = "samples/playground.yaml";
 const WARN_MODE_NOTE =
   "The built-in policies start in warn mode, so the review reports what they would deny or change as warnings, and fails.";
 const PERMISSIONS_NOTE = "Only a cluster can answer can(), so the review's result is unknown if the plugin calls it.";
+const SERVICES_NOTE =
+  "Replace each url under services in gatewright.yaml, which is a placeholder. Until then, calls to the service fail.";
 
 // until-release
 export const REQUIREMENTS = "Run it in a clone of Gatewright, with bash or zsh.";
@@ -70,6 +72,7 @@ export function describeProject(state: State, response: SandboxResponse, serverN
   files.push(...review.files);
   const notes = addsWarnMode ? [WARN_MODE_NOTE] : [];
   if (plugin !== undefined && /\bcan\(/.test(state.code)) notes.push(PERMISSIONS_NOTE);
+  if (plugin?.hasServices) notes.push(SERVICES_NOTE);
   const readme = { path: "README.md", text: toReadme(files, notes, response) };
 
   // Reduce a module such as `@gatewright/policies/no-latest-tag` to its package.

@@ -10,7 +10,7 @@ export interface ConfiguredPlugin {
   readonly module: string;
   readonly config: object | undefined;
   readonly plugin: Plugin;
-  readonly settings?: Pick<PluginEntry, "podTemplates"> | undefined;
+  readonly settings?: Pick<PluginEntry, "podTemplates" | "services"> | undefined;
 }
 
 const isBuiltIn = ({ module }: ConfiguredPlugin) => module.startsWith("@gatewright/");
