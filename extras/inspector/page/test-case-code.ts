@@ -127,5 +127,9 @@ export function toCaseCode(result: PluginResult, disabledExclusions: readonly st
     ),
     ...toFields({ recordedReads: unlessEmpty([...reads.values()]) }),
   ];
-  return `// For the list "${list}" in the test of the plugin ${name}\n${toBlock("{", fields, "}")},\n`;
+  const mocks = calls[0]?.services?.join(", ");
+  const reminder = mocks
+    ? `// Answers aren't recorded, so the suite or this case needs mocks in services: ${mocks}\n`
+    : "";
+  return `// For the list "${list}" in the test of the plugin ${name}\n${reminder}${toBlock("{", fields, "}")},\n`;
 }

@@ -101,6 +101,7 @@ function createHandlerHook(
       otherPath:
         plugin?.definition[otherPhase] &&
         (webhooks[review.webhook]?.paths?.[otherPhase] ?? `/${otherPhase}/${review.webhook}`),
+      services: plugin?.definition.services,
       annotations: new Map(),
       milliseconds: 0,
       log: [],

@@ -33,6 +33,7 @@ export interface PluginCall {
   readonly isPodTemplate: boolean;
   readonly templateRequest: AdmissionRequest | undefined;
   readonly otherPath: string | undefined;
+  readonly services: readonly string[] | undefined;
   readonly annotations: Map<string, string>;
   testObstacle?: RecordedPlugin["testObstacle"];
   milliseconds: number;
@@ -118,6 +119,7 @@ function redactReview({ endpoint, request, outcome, plugins, times }: RawReview)
         ...(isPodTemplate && { isPodTemplate }),
         ...(isPodTemplate && phase === "mutate" && { isTemplateMutator: true }),
         ...(otherPath !== undefined && { otherPath }),
+        ...(call.services?.length && { services: call.services }),
         ...(testObstacle && { testObstacle }),
         ...(hasAnnotations && { auditAnnotations: redact(Object.fromEntries(annotations)) }),
         ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
@@ -248,6 +250,10 @@ function listFindings({ denials, errors, warnedBy = [], unenforced }: Outcome): 
   ];
 }
 
-function formatPluginError({ code, cause }: Outcome["errors"][number]): string {
-  return `${code}: ${describeError(cause)}`;
+function formatPluginError({ code, cause, service }: Outcome["errors"][number]): string {
+  const text = describeError(cause);
+  // An SDK can wrap a service's failure in its own errors, and the error for a Secret has no message.
+  return service === undefined || text.includes(service.message)
+    ? `${code}: ${text}`
+    : `${code}: ${service.message}: ${text}`;
 }
