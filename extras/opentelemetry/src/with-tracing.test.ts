@@ -26,6 +26,7 @@ import { afterEach, beforeEach, describe, it } from "mocha";
 import { createRecordingLogger } from "../../../packages/core/test/log-recorder.ts";
 import { createReview, podRequest } from "../../../packages/core/test/reviews.ts";
 import { until } from "../../../packages/core/test/servers.ts";
+import { startEchoService } from "../../inspector/test/echo-service.ts";
 import { formatTree, type Receiver, setEnv, startReceiver } from "../test/receiver.ts";
 import { SHUTDOWN_TIMEOUT_MS } from "./start-tracer.ts";
 import { withTracing } from "./with-tracing.ts";
@@ -188,6 +189,22 @@ describe("withTracing", () => {
     expect(find("delete v1/configmaps")?.attributes).to.include({ "http.response.status_code": "404" });
     const failed = receiver.spans.filter(({ isError }) => isError).map(({ name }) => name);
     expect(failed).to.have.members(["plugin throws", "plugin writes", "delete v1/configmaps"]);
+  });
+
+  it("lets a plugin call its service, and exports no token", async () => {
+    await using service = await startEchoService();
+    const { send, close } = await start(service.entry);
+    for (const [name, failure] of Object.entries(service.failures)) {
+      expect(await send(TRACEPARENT, { name })).to.contain(failure);
+    }
+    expect(await send(TRACEPARENT, { name: "ok" })).to.contain("failed the scan");
+    await close();
+    const spans = receiver.spans.filter(({ name }) => name === "validate pods.example.com");
+    expect(spans.map(({ attributes }) => attributes["error.type"])).to.deep.equal([
+      ...Object.keys(service.failures).map(() => "GW_SERVICE"),
+      undefined,
+    ]);
+    expect(receiver.exports.some(({ body }) => body.includes(service.token))).to.equal(false);
   });
 
   it("leaves out long values that a client has sent", async () => {
