@@ -1,6 +1,6 @@
 /** Reads the built-in policies and the recipes with their examples, for the build and for the tests. */
 import { partialDeepStrictEqual } from "node:assert";
-import { globSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
@@ -79,7 +79,9 @@ export async function readEntrySettings(): Promise<Record<string, object | undef
 
 export function readRecipes(): Entry[] {
   const files = globSync(join(import.meta.dirname, "../../examples/recipes/src/*.example.yaml"));
-  return files.toSorted().map((file) => {
+  // The playground can't call a service, so it couldn't show the results of a recipe that needs a mock.
+  const runnable = files.filter((file) => !existsSync(file.replace(/\.example\.yaml$/, ".mock.ts")));
+  return runnable.toSorted().map((file) => {
     const example = parse(readText(file)) as ExampleFile;
     const readSibling = (extension: string) => readText(file.replace(/\.example\.yaml$/, extension));
     const pluginState = { code: readSibling(".ts"), config: toConfigTexts(example.config) };

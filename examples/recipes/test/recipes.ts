@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
+import type { Plugin, ServiceMock } from "@gatewright/core";
 
 const folder = new URL("../src/", import.meta.url);
 
@@ -12,4 +13,10 @@ export const names = listRecipes(folder);
 
 export function readRecipeFile(file: string): string {
   return readFileSync(new URL(file, folder), "utf8");
+}
+
+/** Returns the `services` of a plugin's entry. A recipe that calls a service also has the file `NAME.mock.ts`. */
+export async function loadMocks({ name, definition }: Plugin): Promise<Record<string, ServiceMock>> {
+  const [service] = definition.services ?? [];
+  return service === undefined ? {} : { [service]: (await import(`../src/${name}.mock.ts`)).default };
 }

@@ -6,7 +6,7 @@ import { expect } from "chai";
 import * as fc from "fast-check";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { readRecipeFile, names as recipes } from "../../../examples/recipes/test/recipes.ts";
+import { loadMocks, readRecipeFile, names as recipes } from "../../../examples/recipes/test/recipes.ts";
 import { type Example, readPolicies } from "../../../extras/policies/test/policies.ts";
 
 type Factory = (config?: object) => Plugin;
@@ -41,8 +41,14 @@ function rename(scenario: Scenario, parts: typeof PARTS, from: string, to: strin
 
 async function review(plugin: Factory, { settings, cluster, request }: Scenario): Promise<string> {
   const { object, oldObject, isDeletion, user = "alice" } = request;
+  const configured = plugin(settings.config);
   const { allowed, status, patches, warnings, errors } = await admit(
-    { "a.example.com": { ...settings.webhook, plugins: [plugin(settings.config)] } },
+    {
+      "a.example.com": {
+        ...settings.webhook,
+        plugins: [{ plugin: configured, services: await loadMocks(configured) }],
+      },
+    },
     isDeletion
       ? deletes(object, { user })
       : oldObject

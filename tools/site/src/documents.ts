@@ -1,7 +1,7 @@
 /** Pages from the Markdown files of the repository. */
 import { spawnSync } from "node:child_process";
-import { globSync } from "node:fs";
-import { matchesGlob, posix } from "node:path";
+import { existsSync, globSync } from "node:fs";
+import { join, matchesGlob, posix } from "node:path";
 import { getTitle, type Page, ROOT, readRepositoryFile, toBlock } from "./page.ts";
 
 /** A glob for the files that become pages, unless they match `NOT_FOR_USERS`. */
@@ -42,11 +42,14 @@ function addPlayground(markdown: string, policy: string): string {
 function addRecipe(markdown: string, source: string): string {
   const name = posix.basename(source, ".md");
   const toCode = (extension: string) => toBlock("ts", readRepositoryFile(source.replace(/\.md$/, extension)));
+  // The playground can't call a service.
+  const hasMock = existsSync(join(ROOT, source.replace(/\.md$/, ".mock.ts")));
   return [
     markdown,
-    toBlock("playground-link", `recipe=${name}`),
+    ...(hasMock ? [] : [toBlock("playground-link", `recipe=${name}`)]),
     `## The plugin\n\n${toCode(".ts")}`,
     `## The test\n\n${toCode(".test.ts")}`,
+    ...(hasMock ? [`## The mock\n\n${toCode(".mock.ts")}`] : []),
   ].join("\n\n");
 }
 
