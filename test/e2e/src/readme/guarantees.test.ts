@@ -31,6 +31,16 @@ const denies = definePlugin({
     handle: (_request, { deny }) => deny("not this one"),
   },
 });
+const scans = definePlugin({
+  name: "scans",
+  services: ["scanner"],
+  validate: {
+    on: onPodCreate,
+    async handle(_request, { services }) {
+      await services.scanner.json("/scan");
+    },
+  },
+});
 const addsLabel = definePlugin({
   name: "labels",
   mutate: {
@@ -60,6 +70,13 @@ describe("as README.md guarantees, a server", () => {
     await bed.serve([broken()]);
     const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("default"));
     expect(stderr).to.include(`failed calling webhook "${webhookName}"`);
+  });
+
+  it("tells the user which service failed, and how", async () => {
+    await bed.serve([{ plugin: scans(), services: { scanner: { url: "http://127.0.0.1:1" } } }]);
+    const { exitCode, stderr } = await bed.kubectl(["create", "-f", "-"], pod("unscanned"));
+    expect(exitCode).to.equal(1);
+    expect(stderr).to.match(/service \\?"scanner\\?" cannot be reached \(ECONNREFUSED\)/);
   });
 
   it("still denies a request if another plugin throws", async () => {
