@@ -194,8 +194,7 @@ describe("documented plugins in a cluster", () => {
 
   it("change-freeze admits Redis's replacement Pod while Redis is down, but no Pod in another namespace", async () => {
     const page = "docs/reference/plugins.md";
-    const config = readBlock(page, "plugin: my-policies/change-freeze");
-    const [url = "", namespace = ""] = /redis:\/\/[\w-]+\.([\w-]+)\.svc[:\d]*/.exec(config) ?? [];
+    const namespace = "redis";
     const [redis, shop] = [await createNamespace(namespace), await createNamespace("shop")];
     const labels = { app: "redis" };
     const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod("redis").spec } };
@@ -212,8 +211,10 @@ describe("documented plugins in a cluster", () => {
       );
     const first = await waitForPod();
     // Nothing listens on port 1. The shorter timeout only saves time.
-    const edited = config.replace(url, "redis://127.0.0.1:1").replace(/^ +(?=plugins:)/m, "$&timeoutSeconds: 1\n$&");
-    await deploy(page, "change-freeze", edited);
+    const plugins = [{ plugin: "my-policies/change-freeze", config: { url: "redis://127.0.0.1:1" } }];
+    const matchExpressions = [{ key: "kubernetes.io/metadata.name", operator: "NotIn", values: [namespace] }];
+    const webhook = { timeoutSeconds: 1, namespaceSelector: { matchExpressions }, plugins };
+    await deploy(page, "change-freeze", `webhooks: { freeze.example.com: ${JSON.stringify(webhook)} }`);
 
     expect((await post(`${shop}/pods`, pod("web"))).text).to.include("failed calling webhook");
     expectSuccess(await remove(`${redis}/pods/${first}`));
