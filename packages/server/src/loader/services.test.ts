@@ -15,7 +15,8 @@ const resolveIn = (folder: string) => ({
   certFile: join(folder, "tls/a.crt"),
   keyFile: join(folder, "../a.key"),
 });
-const getServices = ({ webhooks }: ServerOptions) => (webhooks["a.example.com"]?.plugins[0] as PluginEntry).services;
+const getServices = ({ webhooks }: ServerOptions) =>
+  (webhooks["a.example.com"]?.plugins[0] as PluginEntry | undefined)?.services;
 
 describe("services in a configuration", () => {
   const createFolder = useConfigFolders();

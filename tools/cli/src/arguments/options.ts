@@ -21,9 +21,9 @@ export function serviceOption(): Option {
   return new Option(
     "--service <name=url|file>",
     "replace a service with a URL, which gets no credentials, or with a file whose default export is a mock; may be repeated",
-  ).argParser((text, previous: ServiceTargets = []): ServiceTargets => {
+  ).argParser((text, previous: ServiceTargets | undefined): ServiceTargets => {
     const [, name, target] = /^([^=:/]+)=(.+)$/.exec(text) ?? [];
-    if (name !== undefined && target !== undefined) return [...previous, [name, target]];
+    if (name !== undefined && target !== undefined) return [...(previous ?? []), [name, target]];
     throw new InvalidArgumentError("It must be NAME=URL or NAME=FILE, such as scanner=scanner.mock.ts.");
   });
 }

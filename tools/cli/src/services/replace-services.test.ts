@@ -50,7 +50,7 @@ describe("gatewright review --service", () => {
     // biome-ignore lint/suspicious/noTemplateCurlyInString: a variable of the configuration file
     const entry = { services: { scanner: { url: "${SCANNER_URL:-http://127.0.0.1:1}", tokenFile: "token" } } };
     const takeCalls = () =>
-      new Set(requests.splice(0).map(({ url, headers }) => `${url?.split("?")[0]} ${headers.authorization}`));
+      new Set(requests.splice(0).map(({ url: path, headers }) => `${path?.split("?")[0]} ${headers.authorization}`));
     expect((await review([], { entry }, { SCANNER_URL: url })).code).to.equal(0);
     expect([...takeCalls()]).to.deep.equal(["/scan Bearer secret-token"]);
     expect((await review(["--service", `scanner=${url}/v2/`], { entry })).code).to.equal(0);

@@ -108,7 +108,7 @@ describe("gatewright review with a service that fails", () => {
       if (image === "reset") response.destroy();
       else response.writeHead(Number(image)).end("{}");
     });
-    const images = [...Array<string>(6).fill("500"), ...Array<string[]>(6).fill(["reset", "200"]).flat()];
+    const images = [...Array<string>(6).fill("500"), ...Array.from({ length: 6 }, () => ["reset", "200"]).flat()];
     const { results } = await review(createPods(images), {}, url);
     expect(results).to.deep.equal(images.map((image) => (image === "200" ? "allowed" : "unknown")));
   });

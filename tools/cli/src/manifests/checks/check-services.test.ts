@@ -96,10 +96,10 @@ export default defineConfig({ deployment: {}, webhooks: { "a.example.com": { plu
     const { installation, warnings } = await planInstallation({ cwd }, "gatewright.yaml", IMAGE);
     const rules = installation.permissions
       .filter(({ reason }) => reason === "plugin scan")
-      .flatMap(({ rules }) => rules);
+      .flatMap((permission) => permission.rules);
     expect(new Set(rules.flatMap(({ resources }) => resources))).to.deep.equal(new Set(["leases"]));
     expect(rules.flatMap(({ verbs }) => verbs)).to.include.members(["create", "get", "update"]);
-    expect(installation.namespacedRules.flatMap(({ rules }) => rules)).to.include.deep.members(rules);
+    expect(installation.namespacedRules.flatMap((role) => role.rules)).to.include.deep.members(rules);
     expect(warnings).to.be.empty;
   });
 
