@@ -83,6 +83,12 @@ describe("json() with cacheSeconds", () => {
     expect(service.received.map(({ url }) => url.slice(5)).join(" ")).to.equal("a b c huge huge b");
   });
 
+  it("counts the size of requests too", async () => {
+    const { get } = await start();
+    const post = () => get("/", { readOnly: true, body: "a".repeat(2 ** 23) });
+    expect([await post(), await post()]).to.deep.equal([{ count: 1 }, { count: 2 }]);
+  });
+
   describe("if the service is slow", () => {
     /** Starts calls that time out after the service has received them. */
     async function giveUp({ service, get }: Awaited<ReturnType<typeof start>>, paths: string[]) {

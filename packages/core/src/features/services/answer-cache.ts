@@ -1,4 +1,3 @@
-import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import type { Backend } from "./backend.ts";
 import type { Call } from "./call.ts";
@@ -7,7 +6,7 @@ import { LONGEST_CALL_MS, runWithin, startTimeLimit, type TimeLimit } from "./ti
 
 const MAX_BYTES = 8 * 2 ** 20;
 
-/** The memory for the key and the bookkeeping of an entry. */
+/** The memory for the bookkeeping of an entry. */
 const ENTRY_BYTES = 300;
 
 /** Shared calls outlive their reviews, so a hanging service must not collect more of them. */
@@ -15,7 +14,7 @@ const MAX_SHARED_CALLS = 32;
 
 /** The key covers the whole request, so callers share an answer only if they would have sent the same bytes. */
 export function toCacheKey({ method, url, headers, body }: Call): string {
-  return hash("sha256", JSON.stringify([method, url.pathname, url.search, headers, body]), "base64");
+  return JSON.stringify([method, url.href, headers, body]);
 }
 
 /** The cached answers of one plugin's service. They're kept as text, so that callers never share an object. */
@@ -62,15 +61,18 @@ export class AnswerCache {
 
   async #fill(key: string, call: Call, limit: TimeLimit): Promise<TextAnswer> {
     const sentAt = performance.now();
-    const received = await this.#backend.send(call, limit);
-    const answer = toTextAnswer(received);
+    const answer = toTextAnswer(await this.#backend.send(call, limit));
     // A slow call must not replace the answer to a later one.
     if (sentAt < (this.#answers.peek(key)?.sentAt ?? 0)) return answer;
-    // One character beyond ASCII can make V8 store all of them in two bytes.
-    const bytes = answer.text.length * (answer.text.length === received.body.length ? 1 : 2);
+    const size = countBytes(key) + countBytes(answer.text) + ENTRY_BYTES;
     // A "not found" isn't kept, because users retry as soon as they have created the thing. It outdates an older answer.
-    if (answer.status < 300) this.#answers.set(key, { answer, sentAt }, { size: bytes + ENTRY_BYTES });
+    if (answer.status < 300) this.#answers.set(key, { answer, sentAt }, { size });
     else this.#answers.delete(key);
     return answer;
   }
+}
+
+/** One character beyond ASCII can make V8 store all of them in two bytes. */
+function countBytes(text: string): number {
+  return text.length * (Buffer.byteLength(text) === text.length ? 1 : 2);
 }

@@ -104,6 +104,11 @@ describe("the options of services.NAME.json()", () => {
     );
   });
 
+  it("appends to the query of a whole URL without changing it", () => {
+    const { url } = toJsonCall(BASE, `${BASE}/scan?sig=a%20b,c#top`, { query: { name: "a b\uD800" } });
+    expect(url.href).to.equal(`${BASE}/scan?sig=a%20b,c&name=a%20b%EF%BF%BD`);
+  });
+
   const errors = {
     "the path has ? or #": ["/scan/a?admin=1", {}],
     'unknown key "schmea" (did you mean "schema"?)': ["/", { schmea: {} }],

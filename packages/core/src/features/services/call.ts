@@ -32,10 +32,7 @@ export function toJsonCall(base: string, path: string, options: JsonOptions<unkn
   if (cacheSeconds > 0 && !readOnly) throw invalid("cacheSeconds needs readOnly: true");
   // A whole URL, such as that of the next page, keeps its query.
   if (/^\/.*[?#]/s.test(path)) throw invalid("the path has ? or #: use query, and encodeURIComponent() for segments");
-  const url = resolveUrl(base, path);
-  for (const [key, values = []] of Object.entries(query)) {
-    for (const value of Array.isArray(values) ? values : [values]) url.searchParams.append(key, String(value));
-  }
+  const url = resolveUrl(base, path, formatQuery(query));
   const headers: Record<string, string> = { accept: "application/json" };
   if (body !== undefined) headers["content-type"] = "application/json";
   if (options.headers !== undefined) Object.assign(headers, toHeaders(options.headers));
@@ -57,6 +54,16 @@ export function toFetchCall(
   return { call: { method, url, headers: toHeaders(request.headers), readOnly }, request };
 }
 
+/** `url.searchParams` would be slower, and would rewrite the query of a whole URL, which can be signed. */
+function formatQuery(query: NonNullable<JsonOptions["query"]>): string {
+  const encode = (value: unknown) => encodeURIComponent(String(value).toWellFormed());
+  const pairs: string[] = [];
+  for (const [key, values = []] of Object.entries(query)) {
+    for (const value of Array.isArray(values) ? values : [values]) pairs.push(`${encode(key)}=${encode(value)}`);
+  }
+  return pairs.join("&");
+}
+
 function isSafe(method: string): boolean {
   return method === "GET" || method === "HEAD";
 }
@@ -71,16 +78,18 @@ function toHeaders(init: NonNullable<RequestInit["headers"]>): Record<string, st
 }
 
 /** Appends a path to the base URL, or accepts a URL below it. */
-function resolveUrl(base: string, input: string): URL {
-  const [rawPath = ""] = input.split(/[?#]/, 1);
+function resolveUrl(base: string, input: string, query = ""): URL {
+  const [target = ""] = input.split("#", 1);
+  const [rawPath = ""] = target.split("?", 1);
   // Many servers decode a path before they remove its dots, and some ignore what follows a semicolon.
   const path = rawPath.trim().replaceAll(/%(?:2e|2f|3b|5c)/gi, decodeURIComponent);
   if (/[/\\]\.\.?(?:[/\\;]|$)|^\/[/\\]|\p{Cc}/u.test(path)) {
     throw invalid("the path has the segment . or .., has a control character, or starts with //");
   }
-  const url = URL.parse(input.startsWith("/") ? base + input : input);
+  const withQuery = query === "" ? target : `${target}${target === rawPath ? "?" : "&"}${query}`;
+  const url = URL.parse(input.startsWith("/") ? base + withQuery : withQuery);
   // `href` has any user name before the host, so such a URL doesn't match.
-  if (url?.href.startsWith(base) && /^(?:[/?#]|$)/.test(url.href.slice(base.length))) return url;
+  if (url?.href.startsWith(base) && /^(?:[/?]|$)/.test(url.href.slice(base.length))) return url;
   throw invalid("the path must start with /, or with the url of the service");
 }
 

@@ -43,10 +43,13 @@ export function createValidator(options: Options): (schema: object, value: unkno
   });
   const compiled = new WeakMap<object, ValidateFunction>();
   return (schema, value, pointer) => {
-    const validate = compiled.get(schema) ?? ajv.compile(schema);
-    compiled.set(schema, validate);
-    // Unregister the schema, so that two plugins can use the same `$id`.
-    ajv.removeSchema(schema);
+    let validate = compiled.get(schema);
+    if (validate === undefined) {
+      validate = ajv.compile(schema);
+      compiled.set(schema, validate);
+      // Unregister the schema, so that two plugins can use the same `$id`.
+      ajv.removeSchema(schema);
+    }
     return validate(value) ? [] : toIssues(validate.errors ?? [], pointer);
   };
 }
