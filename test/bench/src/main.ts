@@ -16,6 +16,8 @@ import { benchPromises } from "./promises.ts";
 import { appendToSections, replaceSections } from "./results-file.ts";
 import { benchRollout } from "./rollout.ts";
 import { cores } from "./server-process.ts";
+import { benchHangingService } from "./services/hanging-service.ts";
+import { benchServiceCalls } from "./services/service-calls.ts";
 import { benchStartup } from "./start.ts";
 import { benchOverload } from "./stress/overload.ts";
 import { benchRecovery } from "./stress/recovery.ts";
@@ -34,6 +36,8 @@ const SECTIONS = {
   features: "the cost of the watchdog, idle plugins and the inspector",
   rollout: "CPU time of a write with 200 plugins, while another version's webhooks are registered",
   waiting: "throughput of a plugin that awaits 20 ms, with 100 and 300 clients",
+  services: "CPU time of a call to a service, compared with plain fetch",
+  "hanging-service": "memory, and the latency of another plugin, while a service hangs for a minute",
   recovery: "throughput before and after one slow review",
   promises: "promises per review",
   example: "peak memory of the example server",
@@ -154,6 +158,8 @@ function createRunners(folder: string, rounds: number, seconds: number): Record<
     features: () => benchFeatures(options),
     rollout: () => benchRollout(other, certificate, rounds, log),
     waiting: () => benchWaitingPlugin(options),
+    services: () => benchServiceCalls(options),
+    "hanging-service": () => benchHangingService(certificate, log),
     recovery: () => benchRecovery(other, certificate, log),
     promises: () => benchPromises(certificate),
     // Peak memory varies less than CPU time, so fewer rounds are enough.
