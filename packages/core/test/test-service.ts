@@ -49,7 +49,7 @@ export interface TestService {
   countConnections(): Promise<number>;
 }
 
-type Handler = (scanner: Service, context: ReviewContext, request: AdmissionRequest) => unknown;
+type Handler = (scanner: Service, context: ReviewContext, request: unknown) => unknown;
 
 export interface Caller {
   readonly pipeline: Pipeline;
@@ -161,7 +161,7 @@ async function startCaller(
       on: { "v1/pods": ["CREATE"] },
       sideEffects,
       async handle(request, context) {
-        await handlers.get(request.uid)?.(context.services.scanner, context, request as AdmissionRequest);
+        await handlers.get(request.uid)?.(context.services.scanner, context, request);
       },
     },
   })();

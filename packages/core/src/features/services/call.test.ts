@@ -53,7 +53,7 @@ for (const [method, resolve] of Object.entries(resolvers)) {
       });
     }
 
-    it("stays below the plugin's own path for any text, even after a server has decoded it", () => {
+    it("stays below the plugin's own path for any text, even after a server has decoded it", async () => {
       const parts = fc.constantFrom(
         ".",
         "..",
@@ -72,7 +72,7 @@ for (const [method, resolve] of Object.entries(resolvers)) {
         "#",
         "a",
       );
-      fc.assert(
+      await fc.assert(
         fc.property(fc.string({ unit: parts }), (text) => {
           let url: URL;
           try {
