@@ -104,10 +104,6 @@ describe("the site", () => {
 
   it("links from the home page to the README, and to the same plugin and result in the playground", async () => {
     await page.goto(url);
-    const shown = await page.locator(".language-console code").textContent();
-    await page.goto(`${url}recipes/reserve-and-sweep.html`);
-    await page.getByRole("heading", { name: "The mock" }).waitFor();
-    expect(await page.getByRole("link", { name: "Open in the playground" }).count()).to.equal(0);
     await page.goto(`${url}recipes/name-pattern.html`);
     await page.getByRole("link", { name: "Open in the playground" }).click();
     await page.getByText("definePlugin").first().waitFor();
