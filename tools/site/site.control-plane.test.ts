@@ -104,7 +104,7 @@ describe("the site", () => {
 
   it("links from the home page to the README, and to the same plugin and result in the playground", async () => {
     await page.goto(url);
-    await page.goto(`${url}recipes/name-pattern.html`);
+    const shown = await page.locator(".language-console code").textContent();
     await page.getByRole("link", { name: "Open in the playground" }).click();
     await page.getByText("definePlugin").first().waitFor();
     const error = await page.locator(".terminal .error").textContent();
