@@ -19,11 +19,13 @@ const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 
 const RELOADS = 3;
 
+const services = { scanner: { url: "http://127.0.0.1:1" } };
+
 const files = {
   "gatewright.yaml": `
 webhooks:
   pods.example.com:
-    plugins: [{ plugin: ./no-host-network.ts, services: { scanner: { url: "http://127.0.0.1:1" } } }]`,
+    plugins: [{ plugin: ./no-host-network.ts, services: ${JSON.stringify(services)} }]`,
   "no-host-network.ts": `
 import { definePlugin } from ${JSON.stringify(import.meta.resolve("@gatewright/core"))};
 import { message } from "./message.ts";
@@ -453,7 +455,9 @@ export const message = "";`,
       const configure = (...webhooks: string[][]) => {
         const entries = webhooks.map((names, index) => [
           `webhook-${index}.example.com`,
-          { plugins: names.map((name) => ({ plugin: `./${name}.ts` })) },
+          {
+            plugins: names.map((name) => ({ plugin: `./${name}.ts`, ...(name === "no-host-network" && { services }) })),
+          },
         ]);
         const config = { cluster: {}, webhooks: Object.fromEntries(entries) };
         return writeFile(join(folder, "gatewright.yaml"), JSON.stringify(config));
