@@ -11,7 +11,8 @@ export class Backend {
   readonly name: string;
   /** Has no trailing slash. */
   readonly url: string;
-  readonly #hasToken: boolean;
+  /** How the token is sent. Undefined without one. */
+  readonly #tokenUse: string | undefined;
   readonly #transport: Transport;
   #isClosed = false;
 
@@ -19,7 +20,7 @@ export class Backend {
     const isMock = typeof source === "function";
     this.name = name;
     this.url = new URL(isMock ? `https://${name}.invalid` : source.url).href.replace(/(?<!\/)\/+$/, "");
-    this.#hasToken = !isMock && source.tokenFile !== undefined;
+    this.#tokenUse = isMock ? undefined : describeTokenUse(source);
     this.#transport = isMock ? createMockTransport(name, source) : createHttpTransport(name, source);
   }
 
@@ -34,7 +35,10 @@ export class Backend {
       throw error;
     });
     const { status } = answer;
-    const problem = this.#findProblem(status);
+    if (status === 401 && this.#tokenUse !== undefined) {
+      throw new ServiceError(this.name, "rejected the token (401)", { status, cause: new Error(this.#tokenUse) });
+    }
+    const problem = findProblem(status);
     if (problem === undefined) return answer;
     throw new ServiceError(this.name, problem, { status, isOutage: OUTAGE_STATUSES.includes(status) });
   }
@@ -43,11 +47,15 @@ export class Backend {
     this.#isClosed = true;
     this.#transport.close();
   }
+}
 
-  #findProblem(status: number): string | undefined {
-    if (status >= 500 || status === 429 || status < 200) return `answered ${status}`;
-    if (status === 401 && this.#hasToken) return "rejected the token (401)";
-    if (status >= 300 && status < 400 && status !== 304) return `answered ${status}, and redirects aren't followed`;
-    return undefined;
-  }
+function findProblem(status: number): string | undefined {
+  if (status >= 500 || status === 429 || status < 200) return `answered ${status}`;
+  if (status >= 300 && status < 400 && status !== 304) return `answered ${status}, and redirects aren't followed`;
+  return undefined;
+}
+
+function describeTokenUse({ tokenFile, tokenHeader }: ServiceSettings): string | undefined {
+  const header = tokenHeader ?? "Authorization, after Bearer; tokenHeader names another header";
+  return tokenFile && `the text of ${tokenFile} was sent in ${header}`;
 }

@@ -84,7 +84,7 @@ function resolveUrl(base: string, input: string, query = ""): URL {
   // Many servers decode a path before they remove its dots, and some ignore what follows a semicolon.
   const path = rawPath.trim().replaceAll(/%(?:2e|2f|3b|5c)/gi, decodeURIComponent);
   if (/[/\\]\.\.?(?:[/\\;]|$)|^\/[/\\]|\p{Cc}/u.test(path)) {
-    throw invalid("the path has the segment . or .., has a control character, or starts with //");
+    throw invalid("the path has the segment . or .., has a control character, or starts with //: deny such text first");
   }
   const withQuery = query === "" ? target : `${target}${target === rawPath ? "?" : "&"}${query}`;
   const url = URL.parse(input.startsWith("/") ? base + withQuery : withQuery);

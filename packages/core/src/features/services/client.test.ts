@@ -1,14 +1,19 @@
 import { inspect } from "node:util";
+import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import * as v from "valibot";
+import { z } from "zod";
 import { podRequest } from "../../../test/reviews.ts";
 import { schemas } from "../../../test/standard-schemas.ts";
 import { catchError } from "../../../test/test-authority.ts";
 import { TOKEN, until, useServices } from "../../../test/test-service.ts";
 import { ServiceError } from "../../diagnostics/errors.ts";
+import { redactError } from "../../diagnostics/redact-error.ts";
 import type { Service } from "../../plugin/service-types.ts";
 import { formatPluginErrors } from "../../review/wire/encode-review.ts";
+import type { LoadedPlugin } from "../../webhook/loaded-plugin.ts";
+import type { SecretGuard } from "../../webhook/running-plugin.ts";
 
 const SCAN = { type: "object", required: ["critical"], properties: { critical: { type: "number" } } } as const;
 
@@ -69,6 +74,30 @@ describe("context.services", () => {
         expect(service.received).to.have.length(2);
       });
     }
+
+    it("logs how it has sent a rejected token", async () => {
+      const { service, review, log } = await start();
+      service.answer = (response) => response.writeHead(401).end();
+      await review((scanner) => scanner.json("/"));
+      expect(log.lines[0]?.["cause"]).to.include("token was sent in Authorization, after Bearer; tokenHeader names");
+    });
+
+    it("logs no path for a plugin that has received a Secret", async () => {
+      // The real guard would also redact the uncaught errors of later tests.
+      const createSecretGuard = ({ log }: LoadedPlugin) =>
+        ({
+          log,
+          setupLog: log,
+          startRead() {},
+          startReview: () => log,
+          redact: (error) => redactError(error),
+        }) satisfies SecretGuard;
+      const server = { registry: new Registry(), registersWebhooks: false, convertedResources: [], createSecretGuard };
+      const { review, log } = await startCaller(() => Response.error(), { host: { server } });
+      await review((scanner) => scanner.json("/passwords/hunter2"));
+      expect(log.lines[0]).to.include({ message: 'service "scanner" cannot be reached' });
+      expect(inspect(log.lines)).not.to.include("hunter2");
+    });
 
     it("returns a 401 if the plugin sends its own credentials", async () => {
       const service = await startService();
@@ -184,6 +213,13 @@ describe("context.services", () => {
         expect(cause).to.include({ message: "/rules/0/image: is missing or invalid" });
       });
     }
+
+    it("logs the path and the shape of an answer that matches no part of a union", async () => {
+      const { review, log } = await startCaller(() => ({ message: "no route", [TOKEN]: [1] }));
+      const schema = z.union([z.object({ critical: z.number() }), z.object({ error: z.string() })]);
+      await review((scanner) => scanner.json("/v2/scan", { schema, query: { signature: "a" } }));
+      expect(log.lines[0]?.["cause"]).to.equal("GET /v2/scan: the body: is { message: string, …: array }");
+    });
 
     it("applies a JSON Schema that changes between calls, with its defaults", async () => {
       const { call } = await startCaller(() => ({ owner: "a" }));

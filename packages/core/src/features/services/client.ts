@@ -32,14 +32,18 @@ export function createClient({ backend, cache, observe }: OpenService, scope: Se
     return startTimeLimit(Math.min(endsAt - performance.now(), LONGEST_CALL_MS), signal);
   }
 
-  async function report<T>(call: Promise<[T, "ok" | "cached"]>, { startedAt }: TimeLimit): Promise<T> {
+  async function report<T>(
+    call: Omit<Call, "body">,
+    { startedAt }: TimeLimit,
+    answer: Promise<[T, "ok" | "cached"]>,
+  ): Promise<T> {
     try {
-      const [value, result] = await call;
-      observe(result, startedAt);
+      const [value, result] = await answer;
+      observe(result, startedAt, call);
       return value;
     } catch (error) {
       if (error instanceof ServiceError) {
-        observe(error, startedAt);
+        observe(error, startedAt, call);
         scope.onFailure?.(error);
       }
       throw error;
@@ -74,12 +78,12 @@ export function createClient({ backend, cache, observe }: OpenService, scope: Se
   const json = (path: string, options: JsonOptions<AnswerSchema> = {}): Promise<unknown> => {
     const call = toJsonCall(url, path, options);
     const limit = begin(call, scope.signal);
-    return report(getJson(call, options, limit), limit);
+    return report(call, limit, getJson(call, options, limit));
   };
   const fetch: Service["fetch"] = (input, init = {}) => {
     const { call, request } = toFetchCall(url, input, init);
     const limit = begin(call, scope.signal ? AbortSignal.any([scope.signal, request.signal]) : request.signal);
-    return report(getResponse(call, request, limit), limit);
+    return report(call, limit, getResponse(call, request, limit));
   };
   return { url, json: json as Service["json"], fetch };
 }

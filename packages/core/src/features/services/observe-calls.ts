@@ -2,6 +2,7 @@ import { Histogram, type Registry } from "@prometheus-io/client";
 import type { ServiceError } from "../../diagnostics/errors.ts";
 import { type PluginIdentity, toLoggableError } from "../../webhook/running-plugin.ts";
 import type { Backend } from "./backend.ts";
+import type { Call } from "./call.ts";
 
 const RESULTS = ["ok", "cached", "outage", "error"] as const;
 const LOG_INTERVAL_MS = 10_000;
@@ -9,7 +10,11 @@ const LOG_INTERVAL_MS = 10_000;
 type CallHistogram = Histogram<"plugin" | "service" | "result">;
 
 /** Records a finished call. `startedAt` is on the clock of `performance.now()`. */
-export type CallObserver = (outcome: "ok" | "cached" | ServiceError, startedAt: number) => void;
+export type CallObserver = (
+  outcome: "ok" | "cached" | ServiceError,
+  startedAt: number,
+  call: Pick<Call, "method" | "url">,
+) => void;
 
 export function createCallHistogram(registry: Registry): CallHistogram {
   return new Histogram({
@@ -27,7 +32,7 @@ export function createCallObserver(duration: CallHistogram, plugin: PluginIdenti
   // Without a sample of 0, `increase()` misses the first failures.
   for (const result of RESULTS) duration.zero({ plugin: plugin.name, service, result });
   const loggedAt = { outage: Number.NEGATIVE_INFINITY, error: Number.NEGATIVE_INFINITY };
-  return (outcome, startedAt) => {
+  return (outcome, startedAt, call) => {
     const now = performance.now();
     const count = (result: string) =>
       duration.observe({ plugin: plugin.name, service, result }, (now - startedAt) / 1_000);
@@ -36,7 +41,9 @@ export function createCallObserver(duration: CallHistogram, plugin: PluginIdenti
     count(result);
     if (now - loggedAt[result] < LOG_INTERVAL_MS) return;
     loggedAt[result] = now;
-    const { cause } = toLoggableError(plugin, outcome) as { cause?: Error };
-    plugin.log.warn({ service, url, result, cause: cause?.message }, outcome.message);
+    // Leave out the query, which can be signed. A path can have text from a Secret, so it's redacted like an error.
+    const details = [`${call.method} ${call.url.pathname}`, (outcome.cause as Error | undefined)?.message];
+    const { message: cause } = toLoggableError(plugin, new Error(details.filter(Boolean).join(": "))) as Error;
+    plugin.log.warn({ service, url, result, cause }, outcome.message);
   };
 }

@@ -45,7 +45,7 @@ async function probe({ backend, observe }: OpenService): Promise<ServiceError[]>
   } catch (error) {
     // Only a mock throws anything else, and it needn't expect this call.
     if (!(error instanceof ServiceError) || (!error.isOutage && error.status !== 0)) return [];
-    observe(error, limit.startedAt);
+    observe(error, limit.startedAt, call);
     return [error];
   }
 }

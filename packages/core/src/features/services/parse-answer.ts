@@ -1,5 +1,6 @@
 /** Checks the answers for `json`. No error quotes a body, which can have a token or another user's data. */
 import { ServiceError, toJsonPointer } from "../../diagnostics/errors.ts";
+import { isRecord } from "../../json/values.ts";
 import { isStandardSchema } from "../../plugin/config/standard-schema.ts";
 import { createValidator } from "../../plugin/config/validate-schema.ts";
 import type { AnswerSchema, JsonOptions } from "../../plugin/service-types.ts";
@@ -12,6 +13,8 @@ export interface TextAnswer {
 
 /** A schema that depends on the request is compiled for each one, and ajv never frees a compiled schema. */
 const MAX_SCHEMAS = 1_000;
+
+const MAX_DESCRIBED_KEYS = 10;
 
 const decoder = new TextDecoder();
 
@@ -32,7 +35,9 @@ export async function parseAnswer(
     new ServiceError(service, `answered ${status}${problem}`, { status, cause });
   const mismatch = (pointer: string, detail: string) =>
     fail(", and the body doesn't match the schema", new Error(`${pointer || "the body"}: ${detail}`));
-  if (status >= 300 && !acceptStatuses?.includes(status)) throw fail("");
+  if (status >= 300 && !acceptStatuses?.includes(status)) {
+    throw fail("", new Error("the status is not in the call's acceptStatuses"));
+  }
   let value: unknown;
   try {
     value = text === "" ? null : JSON.parse(text);
@@ -46,11 +51,20 @@ export async function parseAnswer(
     if (result.issues === undefined) return result.value;
     // The messages of Valibot and ArkType quote the value.
     const keys = Array.from(result.issues[0]?.path ?? [], (key) => String(typeof key === "object" ? key.key : key));
-    throw mismatch(toJsonPointer(...keys), "is missing or invalid");
+    // A union's issue has no path.
+    throw mismatch(toJsonPointer(...keys), keys.length > 0 ? "is missing or invalid" : `is ${describeShape(value)}`);
   }
   const [issue] = validateJsonSchema(schema, value);
   if (issue === undefined) return value;
   throw mismatch(issue.pointer, issue.message);
+}
+
+/** Returns a text such as `{ error: string }`, without values, and without keys that look like data. */
+function describeShape(value: unknown): string {
+  const getType = (item: unknown) => (item === null ? "null" : Array.isArray(item) ? "array" : typeof item);
+  if (!isRecord(value)) return `of type ${getType(value)}`;
+  const keys = Object.keys(value).slice(0, MAX_DESCRIBED_KEYS);
+  return `{ ${keys.map((key) => `${/^[a-z_]{1,24}$/i.test(key) ? key : "…"}: ${getType(value[key])}`).join(", ")} }`;
 }
 
 function validateJsonSchema(schema: object, value: unknown): { pointer: string; message: string }[] {

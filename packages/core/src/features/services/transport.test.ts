@@ -81,6 +81,7 @@ describe("the connection to a service", () => {
     const { settings, received } = await startService(await authority.issue({ hosts: ["other.example.com"] }));
     const unknown = await startCaller({ url: settings.url, tokenFile: settings.tokenFile });
     expect((await catchError(() => unknown.call(get))).message).to.include("UNABLE_TO_VERIFY_LEAF_SIGNATURE");
+    expect(unknown.log.lines[0]?.["cause"]).to.include("put it in caFile");
     const misnamed = await startCaller({ ...settings, caFile: write("ca.crt", authority.cert) });
     const headers = { host: "other.example.com" };
     const error = await catchError(() => misnamed.call((scanner) => scanner.json("/", { headers })));

@@ -34,6 +34,9 @@ const IDLE_MS = 4_000;
 /** A proxy can't reach a Service or a port-forward. */
 const LOCAL_HOST = /\.svc(?:\.cluster\.local)?\.?$|^(?:localhost|127\.[\d.]+|\[::1\])$/;
 
+/** Node's own advice for these codes is a flag that `caFile` overrides. */
+const UNKNOWN_CA = /^UNABLE_TO_(?:VERIFY_LEAF|GET_ISSUER)|SELF_SIGNED/;
+
 /** Creates a transport that always connects to the host in `settings`, whatever the URL of a call says. */
 export function createHttpTransport(name: string, settings: ServiceSettings): Transport {
   const base = new URL(settings.url);
@@ -77,7 +80,8 @@ function readAnswer(name: string, request: ClientRequest): Promise<Answer> {
   const { promise, resolve, reject } = Promise.withResolvers<Answer>();
   const onError = ({ code = "no answer", message }: NodeJS.ErrnoException): void => {
     // Keep only the message, without a proxy's password. The error's fields can have the bytes that the service sent.
-    const cause = new Error(message.replaceAll(/\/\/[^\s/]*@/g, "//") || code);
+    const reason = message.replaceAll(/\/\/[^\s/]*@/g, "//") || code;
+    const cause = new Error(UNKNOWN_CA.test(code) ? "the certificate's CA isn't trusted: put it in caFile" : reason);
     reject(new ServiceError(name, `cannot be reached (${code})`, { cause, isOutage: true }));
   };
   request.on("error", onError).on("response", (response: IncomingMessage) => {
