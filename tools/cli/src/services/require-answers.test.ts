@@ -13,7 +13,7 @@ import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
 const FAILURE =
-  'failed: service "scanner" cannot be reached (ECONNREFUSED); to replace it, use --service scanner=URL or --service scanner=MOCK_FILE';
+  'failed: service "scanner" cannot be reached (ECONNREFUSED); see the log, or review with a mock: --service scanner=FILE';
 
 const pod = createPod("web");
 const deployment = { ...pod, apiVersion: "apps/v1", kind: "Deployment", spec: { template: { spec: pod.spec } } };

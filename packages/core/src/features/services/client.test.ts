@@ -148,12 +148,6 @@ describe("context.services", () => {
       expect(inspect(warnings)).to.include('did not check this request: service "scanner" cannot be reached');
     });
 
-    it("fails an offline review even if the plugin catches the error, and drops its guess", async () => {
-      const { review } = await startCaller(() => Response.error(), { host: { observer: { needsServices: true } } });
-      const { errors, denials } = await review((scanner, { deny }) => scanner.json("/").catch(() => deny("unknown")));
-      expect([errors.map(({ code }) => code), denials]).to.deep.equal([["GW_SERVICE"], []]);
-    });
-
     it("has the token in no error or log line, even if the service echoes it", async () => {
       const { service, review, log } = await start();
       const echoes: (typeof service.answer)[] = [

@@ -42,10 +42,7 @@ export function createClient({ backend, cache, observe }: OpenService, scope: Se
       observe(result, startedAt, call);
       return value;
     } catch (error) {
-      if (error instanceof ServiceError) {
-        observe(error, startedAt, call);
-        scope.onFailure?.(error);
-      }
+      if (error instanceof ServiceError) observe(error, startedAt, call);
       throw error;
     }
   }

@@ -51,7 +51,6 @@ export function createContext(
   const controller = new AbortController();
   let firstMisuse: Error | undefined;
   let hasEnded = false;
-  let hasMissedService = false;
   const recordMisuse = (error: Error): Error => {
     firstMisuse ??= error;
     return error;
@@ -70,7 +69,7 @@ export function createContext(
   const acceptFinding = (method: string): boolean => {
     if (hasEnded && controller.signal.aborted) observer.callAfterEnd?.(plugin, method, request, true);
     else assertActive(method);
-    return !hasEnded && !hasMissedService;
+    return !hasEnded;
   };
   // Convert to Unix time. Rounding down is safe: the deadline is less than a millisecond early.
   const deadline = Math.floor(Date.now() + timeoutAt - performance.now());
@@ -81,11 +80,6 @@ export function createContext(
     assertActive,
     assertMayWrite(call) {
       if (sideEffects === "None" || dryRun === true) throw recordMisuse(createWriteError(plugin, call, sideEffects));
-    },
-    onFailure(error) {
-      if (!observer.needsServices) return;
-      recordMisuse(error);
-      hasMissedService = true;
     },
   });
   const context: ReviewContext = {

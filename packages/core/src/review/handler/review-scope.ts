@@ -39,8 +39,6 @@ export type AroundHandler = (
 /** Callbacks around the code of plugins: for tracing, uncaught errors, metrics and the log. @internal */
 export interface HandlerObserver {
   aroundHandler?: AroundHandler | undefined;
-  /** Fails a handler even if it catches a ServiceError, and drops what it reports afterwards. For offline reviews. */
-  needsServices?: boolean;
   /** Returns the function that reports a plugin's uncaught errors. `uid` identifies the review that caused one. */
   createErrorHandler?(plugin: PluginIdentity): (error: unknown, uid: string | undefined) => void;
   /** Called when a plugin's handler ends or times out, with its duration. */
