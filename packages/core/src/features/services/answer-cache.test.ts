@@ -58,6 +58,15 @@ describe("json() with cacheSeconds", () => {
     expect(service.received).to.have.length(1);
   });
 
+  it("gives each concurrent caller its own error", async () => {
+    const { service, get } = await start();
+    service.answer = (response) => response.writeHead(503).end();
+    const [first, second] = await Promise.all([catchError(get), catchError(get)]);
+    first.message += " for alice";
+    expect(second).to.include({ message: 'service "scanner" answered 503', status: 503, isOutage: true });
+    expect(service.received).to.have.length(1);
+  });
+
   it("keeps no error and no 404, and then forgets the older answer", async () => {
     const { service, get } = await start();
     const statuses = [503, 404, 200, 404, 200];

@@ -1,4 +1,5 @@
 import { LRUCache } from "lru-cache";
+import { ServiceError } from "../../diagnostics/errors.ts";
 import type { Backend } from "./backend.ts";
 import type { Call } from "./call.ts";
 import { type TextAnswer, toTextAnswer } from "./parse-answer.ts";
@@ -41,7 +42,7 @@ export class AnswerCache {
     return runWithin(this.#backend.name, limit, () => {
       const result = this.#shared.get(key) ?? this.#share(key, call);
       // Once a caller has given up, later callers start again, because the connection may be dead.
-      return { result, cancel: () => this.#stopSharing(key, result) };
+      return { result: result.catch(throwCopy), cancel: () => this.#stopSharing(key, result) };
     });
   }
 
@@ -70,6 +71,13 @@ export class AnswerCache {
     else this.#answers.delete(key);
     return answer;
   }
+}
+
+/** Gives each caller its own error, because a plugin may add the details of its request to it. */
+function throwCopy(error: unknown): never {
+  if (!(error instanceof ServiceError)) throw error;
+  const { service, message, status, isOutage, cause } = error;
+  throw new ServiceError(service, message.slice(`service "${service}" `.length), { status, isOutage, cause });
 }
 
 /** One character beyond ASCII can make V8 store all of them in two bytes. */

@@ -38,7 +38,7 @@ export class Backend {
     if (status === 401 && this.#tokenUse !== undefined) {
       throw new ServiceError(this.name, "rejected the token (401)", { status, cause: new Error(this.#tokenUse) });
     }
-    const problem = findProblem(status);
+    const problem = findProblem(answer);
     if (problem === undefined) return answer;
     throw new ServiceError(this.name, problem, { status, isOutage: OUTAGE_STATUSES.includes(status) });
   }
@@ -49,9 +49,12 @@ export class Backend {
   }
 }
 
-function findProblem(status: number): string | undefined {
+function findProblem({ status, encoding = "", body }: Answer): string | undefined {
   if (status >= 500 || status === 429 || status < 200) return `answered ${status}`;
   if (status >= 300 && status < 400 && status !== 304) return `answered ${status}, and redirects aren't followed`;
+  // `fetch` would return compressed bytes, in which a plugin finds nothing to deny.
+  if (body.length > 0 && /gzip|deflate|br|zstd|compress/i.test(encoding))
+    return `answered ${status} with a compressed body`;
   return undefined;
 }
 

@@ -114,6 +114,7 @@ describe("the options of services.NAME.json()", () => {
     'unknown key "schmea" (did you mean "schema"?)': ["/", { schmea: {} }],
     "cacheSeconds needs readOnly: true": ["/", { body: {}, cacheSeconds: 1 }],
     "cacheSeconds must be a number of 0 or more": ["/", { cacheSeconds: Number.NaN }],
+    "query must be a plain object": ["/", { query: new URLSearchParams({ a: "1" }) }],
     "GET can't have a body": ["/", { method: "get", body: {} }],
   } as const;
   for (const [message, [path, options]] of Object.entries(errors)) {

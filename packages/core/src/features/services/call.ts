@@ -28,6 +28,7 @@ export function toJsonCall(base: string, path: string, options: JsonOptions<unkn
   const method = options.method?.toUpperCase() ?? (body === undefined ? "GET" : "POST");
   const { readOnly = isSafe(method) } = options;
   if (body !== undefined && isSafe(method)) throw invalid(`${method} can't have a body: use POST with readOnly: true`);
+  if (Symbol.iterator in Object(query)) throw invalid("query must be a plain object");
   if (!(cacheSeconds >= 0)) throw invalid("cacheSeconds must be a number of 0 or more");
   if (cacheSeconds > 0 && !readOnly) throw invalid("cacheSeconds needs readOnly: true");
   // A whole URL, such as that of the next page, keeps its query.

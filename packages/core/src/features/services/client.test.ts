@@ -1,4 +1,6 @@
+import { setTimeout } from "node:timers/promises";
 import { inspect } from "node:util";
+import { gzipSync } from "node:zlib";
 import { Registry } from "@prometheus-io/client";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -18,7 +20,7 @@ import type { SecretGuard } from "../../webhook/running-plugin.ts";
 const SCAN = { type: "object", required: ["critical"], properties: { critical: { type: "number" } } } as const;
 
 describe("context.services", () => {
-  const { startService, startCaller } = useServices();
+  const { startService, startCaller, defer } = useServices();
   const start = async (options?: Parameters<typeof startCaller>[1]) => {
     const service = await startService();
     return { service, ...(await startCaller(service.settings, options)) };
@@ -141,6 +143,34 @@ describe("context.services", () => {
       );
     });
 
+    it("leaves no unhandled rejection if a request's text makes a call invalid, or a call is awaited late", async () => {
+      const { review, log } = await startCaller(() => Response.error());
+      const unhandled: unknown[] = [];
+      const onUnhandled = (error: unknown) => unhandled.push(error);
+      process.on("unhandledRejection", onUnhandled);
+      defer(() => process.off("unhandledRejection", onUnhandled));
+      const outcomes = [
+        await review((scanner) => Promise.all(["a", ".."].map((image) => scanner.json(`/${image}`).then(String)))),
+        await review(async (scanner) => {
+          const [first, second] = [scanner.json("/a"), scanner.fetch("/b")];
+          return [await first, await second];
+        }),
+      ];
+      await setTimeout(10);
+      expect(outcomes.map(({ errors }) => errors[0]?.code)).to.deep.equal(["GW_INVALID_ARGUMENT", "GW_SERVICE"]);
+      expect([unhandled, log.written().length]).to.deep.equal([[], 1]);
+    });
+
+    it("asks for no compression, and rejects a compressed answer", async () => {
+      const { service, call } = await start();
+      service.answer = (response) => response.writeHead(200, { "content-encoding": "gzip" }).end(gzipSync("blocked"));
+      const error = await catchError(() =>
+        call((scanner) => scanner.fetch("/", { headers: { "accept-encoding": "gzip" } })),
+      );
+      expect(error.message).to.equal('service "scanner" answered 200 with a compressed body');
+      expect(service.received[0]?.headers).to.include({ "accept-encoding": "identity" });
+    });
+
     it("warns of a failure in warn mode", async () => {
       const { review } = await startCaller(() => Response.error(), { enforcement: "warn" });
       const { errors, warnings } = await review((scanner) => scanner.json("/"));
@@ -153,12 +183,17 @@ describe("context.services", () => {
       const echoes: (typeof service.answer)[] = [
         (response, { headers }) => response.end(headers.authorization),
         (response, { headers }) => response.end(JSON.stringify({ critical: headers.authorization })),
+        (response) => response.end(JSON.stringify({ [TOKEN]: "a" })),
         (response, { headers }) => response.writeHead(500, headers.authorization).end(headers.authorization),
         (response, { headers }) => response.writeHead(302, { location: `/?${TOKEN}` }).end(headers.authorization),
         (response, { headers }) => response.socket?.end(`${headers.authorization}\r\n\r\n`),
       ];
       for (service.answer of echoes) {
-        for (const schema of [SCAN, v.object({ critical: v.number() })]) {
+        for (const schema of [
+          SCAN,
+          { type: "object", additionalProperties: false } as const,
+          v.record(v.string(), v.number()),
+        ]) {
           let client: unknown;
           const outcome = await review((scanner) => (client = scanner).json("/", { schema }));
           expect(outcome.errors[0]?.cause).to.be.instanceOf(ServiceError);
@@ -213,6 +248,12 @@ describe("context.services", () => {
       const schema = z.union([z.object({ critical: z.number() }), z.object({ error: z.string() })]);
       await review((scanner) => scanner.json("/v2/scan", { schema, query: { signature: "a" } }));
       expect(log.lines[0]?.["cause"]).to.equal("GET /v2/scan: the body: is { message: string, …: array }");
+    });
+
+    it("applies a JSON Schema with $async", async () => {
+      const { review } = await startCaller(() => ({}));
+      const { errors } = await review((scanner) => scanner.json("/", { schema: { ...SCAN, $async: true } }));
+      expect(errors[0]).to.include({ code: "GW_SERVICE" });
     });
 
     it("applies a JSON Schema that changes between calls, with its defaults", async () => {
@@ -290,9 +331,9 @@ describe("context.services", () => {
     it("throws for a call after the review", async () => {
       const { call } = await start();
       const scanner = (await call((client) => client)) as Service;
-      expect(() => scanner.json("/"))
-        .to.throw("called services.scanner() after its review had finished")
-        .with.property("code", "GW_CONTEXT_ENDED");
+      const { code, message } = await catchError(() => scanner.json("/"));
+      expect(code).to.equal("GW_CONTEXT_ENDED");
+      expect(message).to.include("called services.scanner() after its review had finished");
     });
   });
 });

@@ -19,32 +19,43 @@ export interface OpenService {
   readonly observe: CallObserver;
 }
 
-/** Creates the `Service` of one handler. Invalid calls throw instead of rejecting, so a missing `await` can't hide them. */
+interface PreparedCall<T> {
+  readonly call: Omit<Call, "body">;
+  readonly signal: AbortSignal | undefined;
+  readonly send: (limit: TimeLimit) => Promise<[T, "ok" | "cached"]>;
+}
+
+/** Creates the `Service` of one handler. */
 export function createClient({ backend, cache, observe }: OpenService, scope: ServiceScope): Service {
   const { name, url } = backend;
   const { timeoutAt = Number.POSITIVE_INFINITY } = scope;
   // A plugin with a short timeout still gets most of it.
   const endsAt = timeoutAt - Math.min(RESERVE_MS, (timeoutAt - performance.now()) / 4);
 
-  function begin({ method, readOnly }: Omit<Call, "body">, signal: AbortSignal | undefined): TimeLimit {
-    scope.assertActive(`services.${name}`);
-    if (!readOnly) scope.assertMayWrite(`${method} to the service "${name}"`);
-    return startTimeLimit(Math.min(endsAt - performance.now(), LONGEST_CALL_MS), signal);
-  }
-
-  async function report<T>(
-    call: Omit<Call, "body">,
-    { startedAt }: TimeLimit,
-    answer: Promise<[T, "ok" | "cached"]>,
-  ): Promise<T> {
-    try {
-      const [value, result] = await answer;
-      observe(result, startedAt, call);
-      return value;
-    } catch (error) {
-      if (error instanceof ServiceError) observe(error, startedAt, call);
-      throw error;
-    }
+  /**
+   * Runs and records one call. Even an invalid one rejects instead of throwing: a request's text can cause that, and
+   * `Promise.all(images.map(…))` would then abandon the earlier calls.
+   */
+  function run<T>(prepare: () => PreparedCall<T>): Promise<T> {
+    const attempt = async (): Promise<T> => {
+      const { call, signal, send } = prepare();
+      scope.assertActive(`services.${name}`);
+      if (!call.readOnly) scope.assertMayWrite(`${call.method} to the service "${name}"`);
+      const limit = startTimeLimit(Math.min(endsAt - performance.now(), LONGEST_CALL_MS), signal);
+      try {
+        const [value, outcome] = await send(limit);
+        observe(outcome, limit.startedAt, call);
+        return value;
+      } catch (error) {
+        if (!(error instanceof ServiceError)) throw error;
+        observe(error, limit.startedAt, call);
+        // It's recorded, and an outage must not crash a program whose plugin is still awaiting another call.
+        result.catch(() => {});
+        throw error;
+      }
+    };
+    const result = attempt();
+    return result;
   }
 
   // Only the schema runs in the plugin's context, so that terminating the plugin can't interrupt a shared call.
@@ -72,16 +83,17 @@ export function createClient({ backend, cache, observe }: OpenService, scope: Se
     return [toResponse(await detach(scope, () => backend.send({ ...call, body }, limit)), call.url), "ok"];
   }
 
-  const json = (path: string, options: JsonOptions<AnswerSchema> = {}): Promise<unknown> => {
-    const call = toJsonCall(url, path, options);
-    const limit = begin(call, scope.signal);
-    return report(call, limit, getJson(call, options, limit));
-  };
-  const fetch: Service["fetch"] = (input, init = {}) => {
-    const { call, request } = toFetchCall(url, input, init);
-    const limit = begin(call, scope.signal ? AbortSignal.any([scope.signal, request.signal]) : request.signal);
-    return report(call, limit, getResponse(call, request, limit));
-  };
+  const json = (path: string, options: JsonOptions<AnswerSchema> = {}): Promise<unknown> =>
+    run(() => {
+      const call = toJsonCall(url, path, options);
+      return { call, signal: scope.signal, send: (limit) => getJson(call, options, limit) };
+    });
+  const fetch: Service["fetch"] = (input, init = {}) =>
+    run(() => {
+      const { call, request } = toFetchCall(url, input, init);
+      const signal = scope.signal ? AbortSignal.any([scope.signal, request.signal]) : request.signal;
+      return { call, signal, send: (limit) => getResponse(call, request, limit) };
+    });
   return { url, json: json as Service["json"], fetch };
 }
 

@@ -1,5 +1,5 @@
 /** Checks the answers for `json`. No error quotes a body, which can have a token or another user's data. */
-import { ServiceError, toJsonPointer } from "../../diagnostics/errors.ts";
+import { ServiceError } from "../../diagnostics/errors.ts";
 import { isRecord } from "../../json/values.ts";
 import { isStandardSchema } from "../../plugin/config/standard-schema.ts";
 import { createValidator } from "../../plugin/config/validate-schema.ts";
@@ -33,8 +33,10 @@ export async function parseAnswer(
 ): Promise<unknown> {
   const fail = (problem: string, cause?: Error) =>
     new ServiceError(service, `answered ${status}${problem}`, { status, cause });
-  const mismatch = (pointer: string, detail: string) =>
-    fail(", and the body doesn't match the schema", new Error(`${pointer || "the body"}: ${detail}`));
+  const mismatch = (keys: readonly string[], detail: string) => {
+    const location = keys.map((key) => `/${maskKey(key)}`).join("") || "the body";
+    return fail(", and the body doesn't match the schema", new Error(`${location}: ${detail}`));
+  };
   if (status >= 300 && !acceptStatuses?.includes(status)) {
     throw fail("", new Error("the status is not in the call's acceptStatuses"));
   }
@@ -52,19 +54,27 @@ export async function parseAnswer(
     // The messages of Valibot and ArkType quote the value.
     const keys = Array.from(result.issues[0]?.path ?? [], (key) => String(typeof key === "object" ? key.key : key));
     // A union's issue has no path.
-    throw mismatch(toJsonPointer(...keys), keys.length > 0 ? "is missing or invalid" : `is ${describeShape(value)}`);
+    throw mismatch(keys, keys.length > 0 ? "is missing or invalid" : `is ${describeShape(value)}`);
   }
   const [issue] = validateJsonSchema(schema, value);
   if (issue === undefined) return value;
-  throw mismatch(issue.pointer, issue.message);
+  throw mismatch(
+    issue.pointer.split("/").slice(1),
+    issue.message.startsWith("unknown key") ? "is an unknown key" : issue.message,
+  );
 }
 
-/** Returns a text such as `{ error: string }`, without values, and without keys that look like data. */
+/** Keeps the name of a field and an index, but not the key of a map, which is data. */
+function maskKey(key: string): string {
+  return /^[a-z_]{0,24}\d{0,4}$/i.test(key) ? key : "…";
+}
+
+/** Returns a text such as `{ error: string }`. */
 function describeShape(value: unknown): string {
   const getType = (item: unknown) => (item === null ? "null" : Array.isArray(item) ? "array" : typeof item);
   if (!isRecord(value)) return `of type ${getType(value)}`;
   const keys = Object.keys(value).slice(0, MAX_DESCRIBED_KEYS);
-  return `{ ${keys.map((key) => `${/^[a-z_]{1,24}$/i.test(key) ? key : "…"}: ${getType(value[key])}`).join(", ")} }`;
+  return `{ ${keys.map((key) => `${maskKey(key)}: ${getType(value[key])}`).join(", ")} }`;
 }
 
 function validateJsonSchema(schema: object, value: unknown): { pointer: string; message: string }[] {
@@ -74,7 +84,7 @@ function validateJsonSchema(schema: object, value: unknown): { pointer: string; 
     compiled = { schemas: new Map(), validate: createValidator(options) };
   }
   const text = JSON.stringify(schema);
-  // Keep a copy, which the plugin can't change.
-  const copy = compiled.schemas.getOrInsertComputed(text, () => JSON.parse(text) as object);
+  // Keep a copy, which the plugin can't change. With `$async`, ajv would return a promise, which looks like a success.
+  const copy = compiled.schemas.getOrInsertComputed(text, () => ({ ...(JSON.parse(text) as object), $async: false }));
   return compiled.validate(copy, value, "");
 }

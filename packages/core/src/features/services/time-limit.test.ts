@@ -19,7 +19,7 @@ describe("the time limit of a call to a service", () => {
     mock.timers.tick(19_751);
     const { errors, warnings } = await outcome;
     expect(errors).to.deep.equal([]);
-    expect(JSON.stringify(warnings)).to.match(/scanner\W+ did not answer within [\d.]+ s/);
+    expect(JSON.stringify(warnings)).to.match(/scanner\W+ did not answer within the remaining [\d.]+ s/);
     await until(async () => (await service.countConnections()) === 0);
     expect(service.received).to.have.length(1);
   });

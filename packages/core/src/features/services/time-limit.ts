@@ -48,5 +48,5 @@ function createStopError(service: string, { startedAt, signal }: TimeLimit): unk
   const isTimeout = signal?.reason instanceof DOMException && signal.reason.name === "TimeoutError";
   if (signal?.aborted && !isTimeout) return signal.reason;
   const seconds = ((performance.now() - startedAt) / 1_000).toFixed(1);
-  return new ServiceTimeoutError(service, `did not answer within ${seconds} s`, { isOutage: true });
+  return new ServiceTimeoutError(service, `did not answer within the remaining ${seconds} s`, { isOutage: true });
 }

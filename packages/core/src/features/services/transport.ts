@@ -12,6 +12,8 @@ export interface Answer {
   /** Alternating names and values. */
   readonly rawHeaders: readonly string[];
   readonly body: Buffer<ArrayBuffer>;
+  /** The header `Content-Encoding`. */
+  readonly encoding?: string | undefined;
 }
 
 /** Work that a caller can give up on. That's much cheaper than an `AbortSignal` for each call. */
@@ -25,6 +27,9 @@ export interface Transport {
   send(call: Call): Pending<Answer>;
   close(): void;
 }
+
+/** Some APIs reject a request without a user agent. Without `accept-encoding`, a service may compress its answer. */
+const DEFAULT_HEADERS = { "user-agent": "gatewright", "accept-encoding": "identity" };
 
 const MAX_ANSWER_MIB = 16;
 
@@ -65,8 +70,7 @@ export function createHttpTransport(name: string, settings: ServiceSettings): Tr
     send(call) {
       const { method, url, body } = call;
       const { agent, headers: token } = connect();
-      // Some APIs reject a request without a user agent.
-      const headers: http.OutgoingHttpHeaders = { "user-agent": "gatewright", ...call.headers, ...token };
+      const headers: http.OutgoingHttpHeaders = { ...DEFAULT_HEADERS, ...call.headers, ...token };
       // Node.js sets no length for the body of a DELETE, which the service would then read as another request.
       if (body !== undefined) headers["content-length"] = Buffer.byteLength(body);
       const request = protocol.request({ hostname, port, method, path: url.pathname + url.search, headers, agent });
@@ -86,9 +90,12 @@ function readAnswer(name: string, request: ClientRequest): Promise<Answer> {
   };
   request.on("error", onError).on("response", (response: IncomingMessage) => {
     const { statusCode: status = 0, rawHeaders } = response;
+    const encoding = response.headers["content-encoding"];
     const chunks: Buffer[] = [];
     let size = 0;
-    response.on("error", onError).on("end", () => resolve({ status, rawHeaders, body: Buffer.concat(chunks, size) }));
+    response
+      .on("error", onError)
+      .on("end", () => resolve({ status, rawHeaders, encoding, body: Buffer.concat(chunks, size) }));
     response.on("data", (chunk: Buffer) => {
       chunks.push(chunk);
       size += chunk.length;
