@@ -10,6 +10,7 @@ import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { createFakeCluster } from "@gatewright/testing";
 import { parse } from "yaml";
+import ledger from "../../../../examples/recipes/src/reserve-and-sweep.mock.ts";
 import type { Example } from "../../../../extras/policies/test/policies.ts";
 import { REPOSITORY } from "../other-checkout.ts";
 
@@ -70,8 +71,9 @@ export async function createPlugins(receiver: string): Promise<Plugin[]> {
 /** Enforces all plugins. The mutators also run in audit mode, where each has its own copy at the same time. */
 export function createWebhooks(plugins: readonly Plugin[]): ServerOptions["webhooks"] {
   const mutators = plugins.filter(({ definition }) => definition.mutate && !definition.reconcile);
+  const entries = plugins.map((plugin) => (plugin.definition.services ? { plugin, services: { ledger } } : plugin));
   return {
-    "enforce.gatewright.dev": { podTemplates: "deny", timeoutSeconds: 30, plugins },
+    "enforce.gatewright.dev": { podTemplates: "deny", timeoutSeconds: 30, plugins: entries },
     "audit.gatewright.dev": { podTemplates: "deny", timeoutSeconds: 30, enforcement: "audit", plugins: mutators },
   };
 }
@@ -97,6 +99,7 @@ export function createCluster(): ClusterConnection {
   const objects = new Map<string, KubernetesObject>();
   for (const object of [
     ...examples.flatMap(({ existing = [] }) => existing),
+    namespace("kube-system"),
     namespace(NAMESPACE, { labels, annotations }),
     {
       apiVersion: "v1",
