@@ -37,6 +37,12 @@ definePlugin({
   validate: { on, handle: (_, context) => void context.services },
 });
 
+definePlugin({
+  name: "never-runs",
+  // @ts-expect-error: it needs resource or everySeconds
+  reconcile: { handle() {} },
+});
+
 // A hand-built context needs no services.
 declare const context: Omit<ReviewContext, "services">;
 declare const hook: ValidateHook<typeof on>;

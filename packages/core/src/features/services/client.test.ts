@@ -143,6 +143,14 @@ describe("context.services", () => {
       );
     });
 
+    it("reports an error whose cause can't be read as the plugin's own", async () => {
+      const { review } = await startCaller(() => null);
+      const { proxy, revoke } = Proxy.revocable({}, {});
+      revoke();
+      const { errors } = await review(() => Promise.reject(new Error("failed", { cause: proxy })));
+      expect(errors[0]?.code).to.equal("GW_PLUGIN_ERROR");
+    });
+
     it("leaves no unhandled rejection if a request's text makes a call invalid, or a call is awaited late", async () => {
       const { review, log } = await startCaller(() => Response.error());
       const unhandled: unknown[] = [];

@@ -64,11 +64,15 @@ export function toPluginError(
   return { ...error, code: "GW_SERVICE", service: { service, message, isOutage } };
 }
 
-/** Also searches the causes, because SDKs wrap the errors of their `fetch`. It runs no getter, which could throw. */
+/** Also searches the causes, because SDKs wrap the errors of their `fetch`. */
 function findServiceError(error: unknown, depth = 0): ServiceError | undefined {
-  if (error instanceof ServiceError) return error;
-  if (!(error instanceof Error) || depth === MAX_CAUSE_DEPTH) return undefined;
-  return findServiceError(Object.getOwnPropertyDescriptor(error, "cause")?.value, depth + 1);
+  try {
+    if (error instanceof ServiceError) return error;
+    return error instanceof Error && depth < MAX_CAUSE_DEPTH ? findServiceError(error.cause, depth + 1) : undefined;
+  } catch {
+    // A getter or a Proxy has thrown.
+    return undefined;
+  }
 }
 
 /** Matches V8's errors for changes of a frozen object. */
