@@ -57,12 +57,16 @@ export function toFetchCall(
 
 /** `url.searchParams` would be slower, and would rewrite the query of a whole URL, which can be signed. */
 function formatQuery(query: NonNullable<JsonOptions["query"]>): string {
-  const encode = (value: unknown) => encodeURIComponent(String(value).toWellFormed());
-  const pairs: string[] = [];
+  let text = "";
   for (const [key, values = []] of Object.entries(query)) {
-    for (const value of Array.isArray(values) ? values : [values]) pairs.push(`${encode(key)}=${encode(value)}`);
+    for (const value of Array.isArray(values) ? values : [values])
+      text += `${text && "&"}${encode(key)}=${encode(value)}`;
   }
-  return pairs.join("&");
+  return text;
+}
+
+function encode(value: unknown): string {
+  return encodeURIComponent(String(value).toWellFormed());
 }
 
 function isSafe(method: string): boolean {
@@ -80,8 +84,7 @@ function toHeaders(init: NonNullable<RequestInit["headers"]>): Record<string, st
 
 /** Appends a path to the base URL, or accepts a URL below it. */
 function resolveUrl(base: string, input: string, query = ""): URL {
-  const [target = ""] = input.split("#", 1);
-  const [rawPath = ""] = target.split("?", 1);
+  const [target = "", rawPath = ""] = /^([^?#]*)(?:\?[^#]*)?/.exec(input) ?? [];
   // Many servers decode a path before they remove its dots, and some ignore what follows a semicolon.
   const path = rawPath.trim().replaceAll(/%(?:2e|2f|3b|5c)/gi, decodeURIComponent);
   if (/[/\\]\.\.?(?:[/\\;]|$)|^\/[/\\]|\p{Cc}/u.test(path)) {
