@@ -17,6 +17,7 @@ const PERIOD_SECONDS = 20;
 const PERIODS = ["small", "hanging", "hanging", "hanging", "hanging", "small"];
 
 const NOTE = `Each review has another image, uses \`cacheSeconds\`, and has 10 s. The other plugin gets ten reviews a second.
+About 1,000 reviews wait at once, each with two TLS connections. The peak also has garbage that V8 hasn't collected.
 `;
 
 interface Response {

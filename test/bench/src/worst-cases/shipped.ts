@@ -2,7 +2,14 @@
 import { generateKeyPairSync } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterConnection, Conversion, KubernetesObject, Plugin, ServerOptions } from "@gatewright/core";
+import type {
+  ClusterConnection,
+  Conversion,
+  KubernetesObject,
+  Plugin,
+  ServerOptions,
+  ServiceMock,
+} from "@gatewright/core";
 import etcdLeaderGuard from "@gatewright/plugin-etcd-leader-guard";
 import imageSignatures from "@gatewright/plugin-image-signatures";
 import namespaceQuota from "@gatewright/plugin-namespace-quota";
@@ -10,7 +17,6 @@ import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { createFakeCluster } from "@gatewright/testing";
 import { parse } from "yaml";
-import ledger from "../../../../examples/recipes/src/reserve-and-sweep.mock.ts";
 import type { Example } from "../../../../extras/policies/test/policies.ts";
 import { REPOSITORY } from "../other-checkout.ts";
 
@@ -32,6 +38,10 @@ export const examples = globSync("{extras/policies/src/*,examples/recipes/src}/*
     source: file.replace(".example.yaml", ".ts"),
     ...(parse(readFileSync(join(REPOSITORY, file), "utf8")) as Example),
   }));
+
+const { default: ledger } = (await import(join(REPOSITORY, "examples/recipes/src/reserve-and-sweep.mock.ts"))) as {
+  default: ServiceMock;
+};
 
 const OTHER_EXAMPLES = [
   "examples/injector/database-login.ts",
