@@ -152,7 +152,11 @@ export interface ClusterConnection {
   /** Replaces an object. If `metadata.resourceVersion` is set and outdated, the call rejects with 409 Conflict. */
   update(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
   /** Applies an object with server-side apply, forcing conflicts. */
-  apply(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
+  apply(
+    resource: string,
+    object: KubernetesObject,
+    options: WriteOptions & { dryRun?: boolean },
+  ): Promise<KubernetesObject>;
   /**
    * Deletes an object. Resolves once the API server accepts the deletion, so an object with finalizers may still exist.
    */
