@@ -38,18 +38,35 @@ export type ConfigChange = (config: typeof configuration) => void;
 /** Runs shell commands in the folder with the configuration file. */
 export const run = (commands: string) => sh(commands, folder);
 
-/** Writes the configuration file with a change, and applies its manifests. */
-export async function applyManifests(change: ConfigChange = () => undefined): Promise<void> {
+/** Writes the configuration file with a change. */
+export function configure(change: ConfigChange = () => undefined): void {
   const config = structuredClone(configuration);
   change(config);
   writeFileSync(join(folder, "gatewright.yaml"), stringify(config));
+}
+
+/** Applies a change with kubectl, which neither checks it nor waits, like a GitOps tool. */
+export async function applyManifests(change?: ConfigChange): Promise<void> {
+  configure(change);
   await run("gatewright manifests | kubectl apply --server-side --force-conflicts -f -");
 }
 
-/** Installs the server, or updates it, and waits until its webhooks are registered. */
+/** Installs, upgrades or rolls back the server. Returns once its webhooks are registered and no old replica is left. */
 export async function install(change?: ConfigChange): Promise<void> {
-  await applyManifests(change);
-  await run("gatewright register");
+  configure(change);
+  await run("gatewright deploy");
+}
+
+/** Deploys a change after `applyManifests`. */
+export async function takeOver(change?: ConfigChange): Promise<void> {
+  configure(change);
+  await run("gatewright deploy --take-over");
+}
+
+/** Deploys a change whose replicas never become ready, and checks the cause that the command shows. */
+export async function expectStall(change: ConfigChange, cause = /the rollout is not complete/): Promise<void> {
+  configure(change);
+  await expectFailure("gatewright deploy --timeout 40", cause);
 }
 
 /** Checks that a command fails, and that its output matches. */

@@ -7,16 +7,15 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { stringify } from "yaml";
 import {
-  applyManifests,
   type ConfigChange,
   expectFailure,
+  expectStall,
   folder,
   image,
   install,
   namespace,
   run,
   serverLabel,
-  untilOldPodsHaveExited,
 } from "./installation.ts";
 
 const HOST = "catalog.catalog.svc";
@@ -98,12 +97,11 @@ async function expectEnforced(): Promise<void> {
 }
 
 async function expectWrongPortToStall(): Promise<void> {
-  await applyManifests(addPlugin(444));
+  await expectStall(addPlugin(444));
   const findFailure = async () =>
     /not ready: plugin known-team failed the self-test: .*/.exec(await run("gatewright status").catch(String))?.[0];
   expect(await waitUntil(findFailure, { what: "a failed self-test", timeoutMs: 180_000 })).to.match(OUTAGE);
   const deployment = `deployment/gatewright --namespace ${namespace}`;
-  await expectFailure(`kubectl rollout status ${deployment} --timeout 20s`, /timed out/);
   const replicas = "{.status.replicas} in all, {.status.updatedReplicas} new, {.status.readyReplicas} ready";
   expect(await run(`kubectl get ${deployment} --output jsonpath='${replicas}'`)).to.equal("3 in all, 1 new, 2 ready");
   await expectEnforced();
@@ -115,7 +113,6 @@ export async function rollOutWithService(): Promise<void> {
   await installService(token);
   writeFileSync(join(folder, "known-team.ts"), PLUGIN_CODE);
   await install(addPlugin(443));
-  await untilOldPodsHaveExited();
   await expectEnforced();
 
   await expectWrongPortToStall();
@@ -125,7 +122,6 @@ export async function rollOutWithService(): Promise<void> {
     kubectl wait pods --all --namespace catalog --for delete --timeout 60s`);
   await expectFailure(create("shop"), OUTAGE);
   await install(addPlugin(443, [{ namespace: "writes", name: "urgent", reason: "outage", until: "2099-12-31" }]));
-  await untilOldPodsHaveExited();
   await expectFailure(create("shop"), OUTAGE);
   await run(create("shop", "urgent"));
   const logs = await run(`kubectl logs --namespace ${namespace} --selector ${serverLabel} --tail=-1`);
