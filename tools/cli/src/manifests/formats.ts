@@ -14,12 +14,12 @@ export type Format = "yaml" | "kustomize" | "helm";
 /** The file of each format that starts with the plan's heading. */
 export const HEADING_FILES = { yaml: "manifests.yaml", kustomize: "kustomization.yaml", helm: "overview.txt" };
 
-/** For an administrator who only gets the file. A test keeps the commands equal to those of docs/deploying.md. */
-const KUBECTL_NOTE = `For a first installation, save this as webhook.yaml. If any of its objects exist, this lists them and applies nothing:
-  existing=$(kubectl get -f webhook.yaml --ignore-not-found --no-headers --show-kind -L app.kubernetes.io/name) &&
-  ! printf %s "$existing" | grep -v '^namespace/.* gatewright$' &&
-  kubectl apply --server-side --force-conflicts -f webhook.yaml
-To upgrade, run only the last line. To uninstall, follow docs/uninstalling.md, which keeps the namespace.`;
+/** For an administrator who only gets the file. A test keeps the commands equal to those of docs/gitops.md. */
+const KUBECTL_NOTE = `gatewright deploy installs or upgrades this server, and gatewright uninstall removes it but keeps the namespace.
+To use kubectl instead, save this as webhook.yaml. Before a first installation, check that no object is somebody else's:
+  kubectl get -f webhook.yaml --ignore-not-found
+Then install or upgrade, which takes over existing objects:
+  kubectl apply --server-side --force-conflicts -f webhook.yaml`;
 
 /**
  * Returns instructions for creating the namespace if a format leaves it out, because it may be somebody else's. That's

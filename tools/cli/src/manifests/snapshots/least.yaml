@@ -4,11 +4,11 @@
 # The Pods start when these objects exist in the namespace gatewright-system: Secret webhook-certificate.
 # Any address can call the webhooks. To restrict this, set deployment.networkPolicy.apiServer.
 #
-# For a first installation, save this as webhook.yaml. If any of its objects exist, this lists them and applies nothing:
-#   existing=$(kubectl get -f webhook.yaml --ignore-not-found --no-headers --show-kind -L app.kubernetes.io/name) &&
-#   ! printf %s "$existing" | grep -v '^namespace/.* gatewright$' &&
+# gatewright deploy installs or upgrades this server, and gatewright uninstall removes it but keeps the namespace.
+# To use kubectl instead, save this as webhook.yaml. Before a first installation, check that no object is somebody else's:
+#   kubectl get -f webhook.yaml --ignore-not-found
+# Then install or upgrade, which takes over existing objects:
 #   kubectl apply --server-side --force-conflicts -f webhook.yaml
-# To upgrade, run only the last line. To uninstall, follow docs/uninstalling.md, which keeps the namespace.
 #
 # Intercepted requests (with failurePolicy Fail, a webhook rejects them while the server is down):
 #   mutating webhook pods.example.com, failurePolicy Fail, 10 s: run-as-nonroot
