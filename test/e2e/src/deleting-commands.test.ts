@@ -48,8 +48,10 @@ describe("the documented commands that delete objects", () => {
     expect(exitCode, stderr).to.equal(0);
   }
 
+  const uninstall = (file: string) => gatewright("uninstall", "-c", file, "--yes", "--kubeconfig", plane.kubeconfig);
+
   it("delete only this installation's unused ConfigMaps, and none if they can't list the ReplicaSets", async () => {
-    const cleanUp = await findBlock("docs/upgrading.md", "get configmaps");
+    const cleanUp = await findBlock("docs/gitops.md", "get configmaps");
     const listConfigMaps = () => list(`configmaps ${IN_NAMESPACE} --field-selector metadata.name!=kube-root-ca.crt`);
     await generate("gatewright", 1, "-o", "kustomize", "--output-dir", join(plane.dir, "base"));
     await shell("kubectl create namespace gatewright-system");
@@ -91,8 +93,12 @@ describe("the documented commands that delete objects", () => {
     const others = await listRbac();
     await apply(await generate("argo", 1));
     expect(await listRbac()).to.have.length(others.length + 4);
-    const cleanUp = await findBlock("docs/uninstalling.md", "delete clusterroles");
-    await shell(cleanUp.replace(/^name=.*/, "name=argo"));
+    // Argo CD marks its objects, and deletes only those without an owner.
+    const selector = "--selector app.kubernetes.io/instance=argo";
+    await shell(`
+      kubectl annotate clusterroles,clusterrolebindings ${selector} argocd.argoproj.io/tracking-id=argo
+      kubectl delete deployments,services,serviceaccounts,roles,rolebindings ${selector} ${IN_NAMESPACE}`);
+    await uninstall(join(plane.dir, "gatewright.yaml"));
     expect(await listRbac()).to.deep.equal(others);
   });
 
@@ -178,13 +184,12 @@ describe("the documented commands that delete objects", () => {
     }
 
     await shell(`kubectl create secret generic hook-issued --namespace platform
-      kubectl label secret hook-issued --namespace platform controller.cert-manager.io/fao=true`);
-    const uninstall = await findBlock("docs/uninstalling.md", "unused:0");
-    await shell(uninstall.replace(/^.* manifests .*/, "cat hook-manifests.yaml |"));
-    const cleanUp = await findBlock("docs/uninstalling.md", "delete secrets");
-    await shell(cleanUp.replace(/^name=.*/, "name=hook namespace=platform"));
+      kubectl label secret hook-issued --namespace platform controller.cert-manager.io/fao=true
+      kubectl annotate secret hook-issued --namespace platform cert-manager.io/certificate-name=hook`);
+    await uninstall(file);
     expect(await readState()).to.include("gatewright-name.platform");
-    await shell(`namespace=platform\n${await findBlock("docs/uninstalling.md", "tenancy.gatewright.dev/creator-id")}`);
+    const deleteNames = await findBlock("docs/uninstalling.md", "tenancy.gatewright.dev/creator-id");
+    await shell(deleteNames.replace("gatewright-system", "platform"));
     expect(await readState()).to.equal(original);
   });
 

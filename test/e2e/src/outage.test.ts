@@ -318,10 +318,9 @@ describe("an outage", () => {
       await untilReadyz(enforcing, "ok");
     });
 
-    it("fails requests in a terminating replica, so docs/upgrading.md waits for the old Pods to exit", async () => {
-      const [section] =
-        /^### Removing a plugin's access.*?^#/ms.exec(await readFile("docs/upgrading.md", "utf8")) ?? [];
-      expect(section).to.include("old Pods have exited");
+    it("fails requests in a terminating replica, so docs/gitops.md waits for the old Pods to exit", async () => {
+      const [section] = /^### Removing Roles.*?^#/ms.exec(await readFile("docs/gitops.md", "utf8")) ?? [];
+      expect(section).to.match(/old\s+Pods\s+have\s+exited/);
       const namespace = "removed";
       const reader = definePlugin({
         name: "reader",

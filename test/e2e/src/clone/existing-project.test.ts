@@ -13,6 +13,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { writeKubeconfig } from "../../../../packages/kubernetes/test/kubeconfig.ts";
 import { findSnippets } from "../../../../scripts/snippets.ts";
+import { deployWithoutNodes } from "../deploy-without-nodes.ts";
 import { readDocumentedFile } from "../documented-file.ts";
 import { buildImage } from "./build-image.ts";
 import { commonJsPackage, esmWorkspace, getTierPlugin, type HandwrittenProject } from "./handwritten-projects.ts";
@@ -123,16 +124,15 @@ for (const [manager, project] of [
       }
     });
 
-    it("generates manifests that the API server accepts", async () => {
-      // `register` needs Pods.
-      const deploy = replace(findBlock("kubectl apply"), "npm run webhook:register", "true").replace("npm", command);
+    it("deploys objects that the API server accepts", async () => {
+      const deploy = deployWithoutNodes(`${command} run webhook:deploy`, command === "npm" ? "--" : "");
       const env = { KUBECONFIG: plane.kubeconfig };
-      expect(await machine.sh(`${findLine("export IMAGE")}\n${deploy}`, member, env)).to.include("serverside-applied");
-      // A failed run must neither apply the old file nor empty it, which would make a pruning tool uninstall the server.
-      expect(await machine.sh(`! (${deploy})`, member, env)).not.to.include("serverside-applied");
-      expect(machine.read(join(project.member, "webhook.yaml")))
-        .to.include("no-host-network, paid-tier")
-        .and.match(/image: \S+:v\d+$/m);
+      await machine.sh(`${findLine("export IMAGE")}\n${deploy}`, member, env);
+      const { body } = await plane.request(`/apis/apps/v1/namespaces/${NAMESPACE}/deployments/${NAME}`);
+      expect(body.spec.template.spec.containers[0].image).to.match(/:v\d+$/);
+      const uninstall = await machine.start(`${command} run webhook:uninstall`, member, env).ended;
+      // Without a terminal, it only lists the objects.
+      expect(uninstall.output).to.include(`Deployment ${NAMESPACE}/${NAME}`).and.include("--yes");
     });
 
     it("builds an image without dev dependencies, whose server reviews requests", async () => {

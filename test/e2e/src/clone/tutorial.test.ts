@@ -10,6 +10,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
+import { deployWithoutNodes } from "../deploy-without-nodes.ts";
 import { buildImage } from "./build-image.ts";
 import { createReader, type Reader } from "./tutorial-reader.ts";
 
@@ -101,13 +102,16 @@ describe("docs/tutorial.md", () => {
     const image = join(root, "image");
     let main: string;
     await reader.follow(6, async (commands) => {
-      // Keep the lines of a pipe or of an && list together, except for `register`, which needs Pods.
-      for (const line of commands.replace(/ &&\n +(?=npx .* register$)/m, "\n").split(/(?<![&|])\n/)) {
+      for (const line of commands.split("\n")) {
         if (line.startsWith("docker build")) main = await buildImage(reader.project, image, reader.sh);
-        else if (line.startsWith("npx --no-install gatewright register")) await startImage(image, main);
+        else if (line.includes("gatewright deploy")) {
+          await reader.sh(deployWithoutNodes(line));
+          await startImage(image, main);
+        } else if (line.includes("gatewright uninstall")) await reader.sh(`${line} --yes`);
         else if (!line.startsWith("docker push")) await reader.sh(`${line}\n`);
       }
     });
+    expect(await reader.sh("kubectl get deployments --namespace databases-system --output name")).to.equal("");
   });
 
   /** Runs the image on this machine, because the control plane has no nodes, and registers its URL. */
