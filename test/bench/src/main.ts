@@ -23,6 +23,7 @@ import { benchOverload } from "./stress/overload.ts";
 import { benchRecovery } from "./stress/recovery.ts";
 import { soak } from "./stress/soak.ts";
 import { benchWaitingPlugin } from "./stress/waiting-plugin.ts";
+import { benchLifecycle } from "./tools/lifecycle.ts";
 import { benchTools } from "./tools/tools.ts";
 import { benchWorstCases } from "./worst-cases/worst-cases.ts";
 
@@ -44,6 +45,7 @@ const SECTIONS = {
   overload: "load shedding and probes under overload",
   "api-server": "latency through a real kube-apiserver",
   tools: "CPU time and peak memory of --help, review, manifests, types, doctor and PluginTester; requires GNU time",
+  lifecycle: "CPU time, wall time and API calls of deploy --dry-run and uninstall; requires GNU time",
 };
 
 type Section = keyof typeof SECTIONS;
@@ -58,7 +60,7 @@ Runs the servers on one core, with load from another. Builds are cached in ~/.ca
                     section, which requires micromamba. With --only tools, it does nothing else
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
   --job REGEXP      runs only these jobs of the tools section, such as review-1000 or "help|types.*", or of the cpu
-                    section: validate, mutate or five-mutators
+                    section: validate, mutate or five-mutators, or of the lifecycle section, such as uninstall-50
   --rounds N        measured rounds; with fewer than 5, an interval has less than 90 % confidence (default 6)
   --seconds N       approximate seconds of load for each server in each round (default 4)
   --no-warm-up      skips the warm-up before measuring CPU time; only useful for testing the benchmark itself
@@ -167,6 +169,8 @@ function createRunners(folder: string, rounds: number, seconds: number): Record<
     overload: () => benchOverload(certificate, log),
     "api-server": () => benchApiServer(certificate, rounds, log),
     tools: () => benchTools(folder, { other, peers: values.peers, filter: values.job, rounds, log }),
+    // Each round of an uninstall first creates thousands of objects.
+    lifecycle: () => benchLifecycle(folder, { filter: values.job, rounds: Math.ceil(rounds / 2), log }),
   };
 }
 
@@ -201,7 +205,7 @@ function describeRun(section: Section): string {
   const flags = [`--only ${section}`, `--rounds ${values.rounds}`, `--seconds ${values.seconds}`];
   if (values.against !== undefined) flags.push(`--against ${values.against}`);
   if (values.peers && (section === "everyday" || section === "tools")) flags.push("--peers");
-  if (values.job !== undefined && (section === "cpu" || section === "tools")) flags.push(`--job "${values.job}"`);
+  if (values.job !== undefined && ["cpu", "tools", "lifecycle"].includes(section)) flags.push(`--job "${values.job}"`);
   if (!values["warm-up"]) flags.push("--no-warm-up");
   return `Measured on ${new Date().toISOString().slice(0, 10)} with \`npm run bench -- ${flags.join(" ")}\`:
 Node ${process.versions.node}, ${cpus().length} cores (${pinning}).`;

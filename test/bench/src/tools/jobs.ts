@@ -41,7 +41,7 @@ function createJobs(name: string, sizes: number[], prepare: (folder: string, siz
   return sizes.map((size) => ({ name: `${name}-${size}`, prepare: (folder) => prepare(folder, size) }));
 }
 
-function toCommand(checkout: string, ...args: string[]): string[] {
+export function toCommand(checkout: string, ...args: string[]): string[] {
   return [process.execPath, join(checkout, "tools/cli/dist/main.js"), ...args];
 }
 
