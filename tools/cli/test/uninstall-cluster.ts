@@ -12,7 +12,11 @@ export const MANAGED = { "app.kubernetes.io/managed-by": "gatewright" };
 
 const KINDS = [
   ...Object.keys(MANIFEST_RESOURCES).filter((kind) => !/Certificate|ServiceMonitor|PrometheusRule/.test(kind)),
-  ...["Namespace", "Secret", "Lease", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"],
+  "Namespace",
+  "Secret",
+  "Lease",
+  "MutatingWebhookConfiguration",
+  "ValidatingWebhookConfiguration",
 ];
 
 export interface Settings {
@@ -57,7 +61,7 @@ export function createUninstallCluster(
     const terminal = createTestTerminal({ cwd: folder.path() });
     if ((await runGatewright(["manifests", "-c", file], terminal)) !== 0) throw new Error(terminal.err());
     // The manifests have only the default Namespace.
-    if (settings.namespace !== undefined) await put("Namespace", namespace);
+    if (settings.namespace && !(await connection.get("v1/namespaces", namespace))) await put("Namespace", namespace);
     for (const document of parseAllDocuments(terminal.out())) {
       const object = document.toJS() as KubernetesObject;
       await connection.apply(getResource(object), object, { fieldManager: "kubectl" });

@@ -40,9 +40,9 @@ describe("gatewright uninstall, with a real API server", () => {
   }
 
   async function expectRefusal(message: RegExp, ...args: string[]): Promise<void> {
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const { code, err } = await cluster.run([...args, "--yes"]);
-    expect([code, await cluster.diff(before)], err).to.deep.equal([1, []]);
+    expect([code, await cluster.diff(original)], err).to.deep.equal([1, []]);
     expect(err).to.match(message).and.include("nothing was deleted");
   }
 
@@ -86,7 +86,7 @@ describe("gatewright uninstall, with a real API server", () => {
   };
 
   it("lists and deletes everything except the Namespace, and then finds nothing", async () => {
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     await cluster.install({ name: "plain", plugin: TENANCY });
     // This upgrade leaves a ConfigMap behind.
     const file = await cluster.install({ name: "plain" });
@@ -94,7 +94,7 @@ describe("gatewright uninstall, with a real API server", () => {
       annotations: { "cert-manager.io/certificate-name": "plain" },
     });
     await cluster.putLease("plain-system/gatewright-namespace-tenancy", "gatewright");
-    const installed = await cluster.diff(before);
+    const installed = await cluster.diff(original);
     await Promise.all(Array.from({ length: 120 }, (_, index) => cluster.putApproval(`plain-system/approval-${index}`)));
 
     const lines = (await expectSuccess("-c", file)).trimEnd().split("\n");
@@ -103,7 +103,7 @@ describe("gatewright uninstall, with a real API server", () => {
       "delete  120 Roles with approvals in plain-system",
       "keep    Namespace plain-system, and all other objects that plugins have created",
     ]);
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace plain-system"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace plain-system"]);
     const again = await cluster.run(["-c", file]);
     expect(again).to.include({ code: 0, out: "" });
     expect(again.err).to.include(plane.url).and.include("plain-system/plain is not installed");
@@ -111,7 +111,7 @@ describe("gatewright uninstall, with a real API server", () => {
 
   it("deletes only after a yes, and exits with 2 if it can't ask", async () => {
     const args = ["-c", await cluster.install({ name: "ask" })];
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const piped = await cluster.run(args, createTestTerminal({ stdin: "y\n" }));
     expect(piped.code).to.equal(2);
     expect(piped.out).to.include("delete  Deployment ask-system/ask\n");
@@ -119,18 +119,21 @@ describe("gatewright uninstall, with a real API server", () => {
     for (const stdin of ["", "\n", "no\n", "yesterday\n"]) {
       expect(await cluster.run(args, createTestTerminal({ stdin, isTTY }))).to.include({ code: 1 });
     }
-    expect(await cluster.diff(before)).to.deep.equal([]);
+    expect(await cluster.diff(original)).to.deep.equal([]);
     expect(await cluster.run(args, createTestTerminal({ stdin: "y\n", isTTY }))).to.include({ code: 0 });
-    expect(await cluster.diff(before)).to.include("Deployment ask-system/ask");
+    expect(await cluster.diff(original)).to.include("Deployment ask-system/ask");
   });
 
   it("reads the names from a TypeScript configuration", async () => {
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     await cluster.install({ name: "typed", namespace: "typed" });
-    const source =
-      'const name: string = "typed";\nexport default { deployment: { name, namespace: name }, webhooks: {} };';
+    const source = `import { defineConfig } from "${import.meta.resolve("@gatewright/server")}";
+      import runAsNonRoot from "${import.meta.resolve("@gatewright/plugin-run-as-nonroot")}";
+      const name: string = "typed";
+      const webhooks = { "pods.example.com": { plugins: [runAsNonRoot()] } };
+      export default defineConfig({ deployment: { name, namespace: name }, webhooks });`;
     await expectSuccess("-c", await folder.write("typed.config.ts", source));
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace typed"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace typed"]);
   });
 
   it("leaves foreign objects, copies, an operator's Secret, name records and tenants' Roles", async () => {
@@ -151,22 +154,22 @@ describe("gatewright uninstall, with a real API server", () => {
     await cluster.putLease("own-system/gatewright-name.tenant", "gatewright-namespace-tenancy");
     await cluster.putLease("own-system/operator-registration", "gatewright");
     await cluster.put("ValidatingWebhookConfiguration", "own", { labels });
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const out = await expectSuccess(
       "-c",
       await cluster.install({ name: "own", secret: "keys", registration: "first" }),
     );
     expect(out).to.include("keep    Secret own-system/operator-tls");
     // The manifests have labeled the Namespace.
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace own-system"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace own-system"]);
   });
 
   it("leaves an installation of the same name in another namespace", async () => {
     const file = await cluster.install({ name: "twin", namespace: "twin-a" });
     await cluster.install({ name: "twin", namespace: "twin-b" });
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     await expectSuccess("-c", file);
-    const changed = await cluster.diff(before);
+    const changed = await cluster.diff(original);
     expect(changed).to.include("Deployment twin-a/twin");
     expect(changed.filter((object) => !object.includes(" twin-a/"))).to.deep.equal([]);
   });
@@ -176,10 +179,10 @@ describe("gatewright uninstall, with a real API server", () => {
     const last = await cluster.install({ name: "gatewright-last", namespace: "shared" });
     await cluster.putApproval("shared/approval");
     await cluster.putLease("shared/gatewright-namespace-tenancy", "gatewright");
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const out = await expectSuccess("-c", await cluster.install({ name: "early", namespace: "shared" }));
     expect(out).to.match(/^keep +plugins' Roles and Leases, .*Deployment shared\/gatewright-last/m);
-    expect(await cluster.diff(before)).to.deep.equal([]);
+    expect(await cluster.diff(original)).to.deep.equal([]);
     await expectSuccess("-c", last);
     expect(await cluster.diff(empty)).to.deep.equal(["Namespace shared"]);
   });
@@ -198,7 +201,7 @@ describe("gatewright uninstall, with a real API server", () => {
   });
 
   it("refuses while a tool marks the Deployment, even with --force, and then deletes what the tool left", async () => {
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const file = await cluster.install({ name: "tool" });
     const annotations = { "argocd.argoproj.io/tracking-id": "tool" };
     await cluster.put("Deployment", "tool-system/tool", { annotations }, {}, "argocd");
@@ -208,7 +211,7 @@ describe("gatewright uninstall, with a real API server", () => {
       await connection.delete(getResource({ kind }), "tool", { namespace: "tool-system" });
     }
     await expectSuccess("--name", "tool");
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace tool-system"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace tool-system"]);
   });
 
   it("leaves a Deployment with other labels, and the keys that it may use", async () => {
@@ -298,16 +301,16 @@ describe("gatewright uninstall, with a real API server", () => {
   });
 
   it("works while the server is down and its webhooks match its own objects", async () => {
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const file = await cluster.install({ name: "down", matchesItself: true });
     const path = "/api/v1/namespaces/down-system/services/down?dryRun=All";
     await waitUntil(async () => (await plane.request(path, { method: "DELETE" })).status === 500);
     await expectSuccess("-c", file);
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace down-system"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace down-system"]);
   });
 
   it("works after an emergency, with a Deployment that kubectl didn't apply", async () => {
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     const file = await cluster.install({ name: "paged" });
     const body = { metadata: { managedFields: [{}], annotations: { "gatewright.dev/unregistered": "true" } } };
     await plane.request("/apis/apps/v1/namespaces/paged-system/deployments/paged", { method: "PATCH", body });
@@ -315,7 +318,7 @@ describe("gatewright uninstall, with a real API server", () => {
       await connection.delete(getResource({ kind }), "paged");
     }
     await expectSuccess("-c", file);
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace paged-system"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace paged-system"]);
   });
 
   it("stops the server from registering, and deletes what its last Pod writes", async () => {
@@ -342,6 +345,13 @@ describe("gatewright uninstall, with a real API server", () => {
     expect([error, isMarked, polls >= 3]).to.deep.equal([undefined, true, true]);
     const left = Object.keys(await cluster.snapshot()).filter((object) => object.includes("busy"));
     expect(left).to.have.members([`Namespace ${namespace}`, `ServiceAccount ${namespace}/default`]);
+  });
+
+  it("says that a finalizer keeps an object", async () => {
+    await cluster.install({ name: "held" });
+    await cluster.put("Secret", "held-system/held-tls", { finalizers: ["example.com/backup"] }, {}, "backup");
+    const { err } = await cluster.run(["--name", "held", "--yes"]);
+    expect(err).to.include("Secret held-system/held-tls stays until its finalizers are removed: example.com/backup");
   });
 
   it("leaves an object that was replaced after the list", async () => {
@@ -390,11 +400,11 @@ describe("gatewright uninstall, with a real API server", () => {
 
   it("loses no guard and no custom name if it's interrupted after each write", async () => {
     await allowNamespaceChanges();
-    const before = await cluster.snapshot();
+    const original = await cluster.snapshot();
     await cluster.install({ name: "cut", secret: "keys", registration: "cut-first", plugin: TENANCY });
     await cluster.putApproval("cut-system/approval");
     await cluster.putLease("cut-system/gatewright-namespace-tenancy", "gatewright");
-    const installed = await cluster.diff(before);
+    const installed = await cluster.diff(original);
     const interrupt = (call: string): void => {
       if (!call.startsWith("list")) throw new CommandError("interrupted", exitCodes.rejected);
     };
@@ -405,6 +415,6 @@ describe("gatewright uninstall, with a real API server", () => {
         /^interrupted\n.*run the command again/,
       );
     }
-    expect(await cluster.diff(before)).to.deep.equal(["Namespace cut-system"]);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace cut-system"]);
   });
 });
