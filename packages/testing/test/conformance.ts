@@ -198,6 +198,16 @@ const writeTests: Record<string, ClusterTest> = {
     await cluster.update(CONFIG_MAPS, theirs, { fieldManager: "somebody-else" });
     deepEqual(await apply({ shared: "3" }), { shared: "3", theirs: "1" });
   },
+  "returns the result of an apply() with dryRun, and stores nothing": async (cluster, namespace) => {
+    const dryRun = { ...writer, dryRun: true };
+    await cluster.apply(CONFIG_MAPS, configMap(namespace, "a", { old: "1" }), dryRun);
+    deepEqual(await cluster.get(CONFIG_MAPS, "a", { namespace }), undefined);
+    const stored = await cluster.apply(CONFIG_MAPS, configMap(namespace, "a", { old: "1" }), writer);
+    const changed = configMap(namespace, "a", { new: "1" });
+    deepEqual((await cluster.apply(CONFIG_MAPS, changed, dryRun)).data, { new: "1" });
+    deepEqual(await cluster.get(CONFIG_MAPS, "a", { namespace }), stored);
+    deepEqual((await cluster.apply(CONFIG_MAPS, changed, writer)).data, { new: "1" });
+  },
   "checks the resourceVersion of an apply() only if the object exists": async (cluster, namespace) => {
     const object = configMap(namespace, "a", {}, { resourceVersion: "1" });
     await cluster.apply(CONFIG_MAPS, object, writer);

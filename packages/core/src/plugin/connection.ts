@@ -151,7 +151,7 @@ export interface ClusterConnection {
   ): Promise<KubernetesObject>;
   /** Replaces an object. If `metadata.resourceVersion` is set and outdated, the call rejects with 409 Conflict. */
   update(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
-  /** Applies an object with server-side apply, forcing conflicts. */
+  /** Applies an object with server-side apply, forcing conflicts. With `dryRun`, it only returns the result. */
   apply(
     resource: string,
     object: KubernetesObject,

@@ -120,9 +120,9 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
       }),
     update: (resource, object, callOptions) =>
       call(callOptions, () => writer.update(resources.getInScope(resource, object.metadata?.namespace), object)),
-    apply: (resource, object, { fieldManager, ...callOptions }) =>
+    apply: (resource, object, { fieldManager, dryRun = false, ...callOptions }) =>
       call(callOptions, () =>
-        writer.apply(resources.getInScope(resource, object.metadata?.namespace), object, fieldManager),
+        writer.apply(resources.getInScope(resource, object.metadata?.namespace), object, fieldManager, dryRun),
       ),
     delete: (resource, name, { signal, ...deleteOptions } = {}) =>
       call({ signal }, () =>

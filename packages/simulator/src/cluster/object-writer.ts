@@ -83,7 +83,7 @@ export class ObjectWriter {
   }
 
   /** Creates or updates an object with server-side apply. */
-  apply(served: FakeResource, sent: KubernetesObject, fieldManager: string): KubernetesObject {
+  apply(served: FakeResource, sent: KubernetesObject, fieldManager: string, dryRun = false): KubernetesObject {
     const desired = copyJson(sent);
     const { name = "", namespace } = desired.metadata;
     const live = this.#store.get(served.id, name, namespace);
@@ -91,10 +91,10 @@ export class ObjectWriter {
     if (live === undefined) delete desired.metadata.resourceVersion;
     const getLastAppliedKey = ({ metadata }: KubernetesObject) =>
       `${metadata.uid} ${served.subresource} ${fieldManager}`;
-    const saved =
-      live === undefined
-        ? this.create(served, desired)
-        : this.update(served, mergeApplied(live, this.#lastApplied.get(getLastAppliedKey(live)), desired));
+    const merged =
+      live === undefined ? desired : mergeApplied(live, this.#lastApplied.get(getLastAppliedKey(live)), desired);
+    if (dryRun) return merged;
+    const saved = live === undefined ? this.create(served, merged) : this.update(served, merged);
     this.#lastApplied.set(getLastAppliedKey(saved), desired);
     return saved;
   }
