@@ -30,6 +30,8 @@ export interface WaitOptions {
   /** When the timeout ends, on the clock of `performance.now()`. */
   readonly deadline: number;
   readonly showProgress: ShowProgress;
+  /** If set, the differences of an image with another version of a source file are passed here, instead of thrown. */
+  readonly onStaleImage?: ((differences: readonly string[]) => void) | undefined;
   /** Interval between two checks, in milliseconds. @default 1000 */
   readonly pollIntervalMs?: number | undefined;
   /** @default 45000 */
@@ -69,14 +71,16 @@ export async function waitForRollout(
  * Waits until a server has registered the webhooks of a file. Gives up before the timeout once the rollout has been
  * complete for longer than any server needs, because only another rollout would change what it registers.
  *
- * @returns the last comparison, which has no differences, or why the API server cannot call a first installation
+ * @returns the last comparison, or why the API server cannot call a first installation
  * @throws CommandError with the differences
  */
 export async function waitForServer(
   connection: Connection,
   registration: DesiredRegistration,
-  { deadline, showProgress, pollIntervalMs = POLL_INTERVAL_MS, serverDelayMs = SERVER_DELAY_MS }: WaitOptions,
+  options: WaitOptions,
 ): Promise<RegistrationComparison | { readonly state: "unreachable" | "failed"; readonly reason: string }> {
+  const { deadline, showProgress, onStaleImage } = options;
+  const { pollIntervalMs = POLL_INTERVAL_MS, serverDelayMs = SERVER_DELAY_MS } = options;
   const { settings } = registration;
   const { deployment, namespace, settleMs } = settings;
   const checkRollout = createRolloutCheck({ ...settings, settleMs: 0 });
@@ -93,6 +97,10 @@ export async function waitForServer(
     if (differences.length === 0 && warnings.length === 0) return comparison;
     if (performance.now() >= Math.min(deadline, lastChange + settleMs + serverDelayMs)) {
       if (differences.length === 0) return comparison;
+      if (onStaleImage !== undefined && comparison.isImageStale && !isPending) {
+        onStaleImage(differences);
+        return comparison;
+      }
       throw new CommandError(describeDifferences(comparison, settings, rollout), exitCodes.rejected);
     }
     showProgress("waiting until the server has registered the webhooks of the file");

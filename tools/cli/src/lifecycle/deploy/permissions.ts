@@ -1,0 +1,33 @@
+import type { KubernetesObject } from "@gatewright/core";
+import { webhookConfigurations } from "@gatewright/kubernetes";
+import { findForbidden } from "../access-review.ts";
+import type { Release } from "./release.ts";
+import type { Run } from "./run.ts";
+
+type Access = readonly [verb: string, object: KubernetesObject];
+
+/** Returns what the user may not do in the steps after the rollout. The dry run checks the manifests. */
+export async function findMissingPermissions(
+  { connection, release }: Run,
+  obsolete: readonly KubernetesObject[],
+): Promise<string[]> {
+  const needed = [...(await listRegistrationAccess(release)), ...obsolete.map((object): Access => ["delete", object])];
+  return (await Promise.all(needed.map(([verb, object]) => findForbidden(connection, verb, [object])))).flat();
+}
+
+async function listRegistrationAccess({ registration }: Release): Promise<Access[]> {
+  const { isSelfRegistering, endpoints, settings, conversions = [] } = registration;
+  if (isSelfRegistering) return [];
+  const configurations = webhookConfigurations(endpoints, settings) as KubernetesObject[];
+  const access = configurations.map((configuration): Access => ["patch", configuration]);
+  for (const { crd: name } of conversions) {
+    const apiVersion = "apiextensions.k8s.io/v1";
+    access.push(["patch", { apiVersion, kind: "CustomResourceDefinition", metadata: { name } }]);
+  }
+  const ca = await registration.findCa();
+  if (ca.kind === "secret") {
+    const metadata = { name: ca.name, namespace: settings.namespace };
+    access.push(["get", { apiVersion: "v1", kind: "Secret", metadata }]);
+  }
+  return access;
+}
