@@ -45,12 +45,14 @@ describe("the server's own objects", () => {
     expect(selectOwn(objects, server)).to.deep.equal([]);
   });
 
-  it("exclude a binding that names another namespace, and its role", () => {
+  it("exclude a binding that names another namespace or only users, and its role", () => {
     const objects = [
       create("ClusterRole", "hook"),
       create("ClusterRoleBinding", "hook", undefined, boundTo("other")),
       create("Role", "hook", "team"),
       create("RoleBinding", "hook", "team", boundTo("team", "app")),
+      create("Role", "hook", "copy"),
+      create("RoleBinding", "hook", "copy", { subjects: [{ kind: "User", name: "amy" }] }),
       create("Role", "hook", "shared"),
       create("RoleBinding", "hook", "shared", boundTo("hooks")),
     ];
