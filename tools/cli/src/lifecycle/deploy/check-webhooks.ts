@@ -3,6 +3,7 @@ import {
   belongsToInstallation,
   createReachabilityEndpoint,
   findInvalidConfiguration,
+  isProbeRejected,
   readConfigurations,
 } from "@gatewright/kubernetes/registration";
 import { findDependents } from "../dependents.ts";
@@ -20,7 +21,7 @@ export async function assertValidWebhooks(run: Run): Promise<void> {
   const reason = await findInvalidConfiguration({ ...release.registration, connection }).catch(
     (error: ClusterError) => {
       // A policy can reject the dry run, and still accept the server's own write.
-      if (!(error.status >= 400 && error.status < 500)) throw error;
+      if (!isProbeRejected(error)) throw error;
       say(run, `warning: cannot check the new webhooks: ${error.message}`);
     },
   );

@@ -56,7 +56,7 @@ async function findChanges(run: Run, installed: Installed): Promise<Changes> {
   }
   // The later steps list Pods too, so find out now whether this user can.
   const [unused] = await Promise.all([withoutMounted(run, obsolete), listPods(connection, release.server)]);
-  refuse(await findMissingPermissions(run, obsolete));
+  refuse(await findMissingPermissions(run, installed, obsolete));
   const manifests = await previewManifests(run, installed);
   refuse(findDeadlock(run, manifests));
   return { manifests, obsolete, unused };

@@ -15,6 +15,7 @@ import {
   waitForOldReplicas,
 } from "./rollout.ts";
 import { fail, type Run, say } from "./run.ts";
+import { findLateDifferences } from "./stale-image.ts";
 
 /** Installs or upgrades a server. Stores no progress, so running it again finishes an interrupted run. */
 export async function deploy(run: Run): Promise<void> {
@@ -34,15 +35,14 @@ export async function deploy(run: Run): Promise<void> {
     assertUnchanged(current, applied);
     assertNotUnregistered(current);
   };
-  const staleFiles = await register(run, assertDeployment);
+  const reported = await register(run, assertDeployment);
   await waitForOldReplicas(run);
-  const unused = await withoutMounted(run, obsolete);
+  const differences = reported.length > 0 ? reported : await findLateDifferences(run, installed);
+
+  const unused = (await withoutMounted(run, obsolete)).filter((object) => !isNetworkPolicy(object));
   assertDeployment(await readDeployment(run));
-  await prune(
-    run,
-    unused.filter((object) => !isNetworkPolicy(object)),
-  );
-  conclude(run, staleFiles);
+  await prune(run, unused);
+  conclude(run, differences);
 }
 
 function announce(run: Run, { deployment }: Installed): void {
