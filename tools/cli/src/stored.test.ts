@@ -4,11 +4,18 @@ import type { KubernetesObject } from "@gatewright/core";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { withReachability } from "@gatewright/test-helpers";
 import { useConfigFolders } from "@gatewright/test-helpers/config-folder";
-import { getStoredPath, readStoredObjects, readStoredText, useStoredCluster } from "@gatewright/test-helpers/stored";
+import {
+  getStoredPath,
+  listApplyManagers,
+  readStoredObjects,
+  readStoredText,
+  useStoredCluster,
+} from "@gatewright/test-helpers/stored";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useConfigurationFolder } from "../test/configuration-folder.ts";
 import { createTestTerminal } from "../test/test-terminal.ts";
+import { FIELD_MANAGER, hasMark } from "./lifecycle/deploy/mark.ts";
 import { runGatewright } from "./run-gatewright.ts";
 import { checkDifferences } from "./status/check-differences.ts";
 import { checkRegistration } from "./status/check-registration.ts";
@@ -144,5 +151,14 @@ describe("the record of a registration in format 2", () => {
   it("reveals a changed plugin", async () => {
     const changed = { ...image, "plugins/deny.ts": `${image["plugins/deny.ts"]?.replace("= 7", "= 8")}` };
     expect(await compare(changed)).to.match(/^error: the Pods run another version of plugins\/deny\.ts/);
+  });
+});
+
+describe("the mark of gatewright deploy in format 3", () => {
+  it("needs no --take-over, unlike an installation by kubectl, and has today's field manager", () => {
+    const [deployed] = readStoredObjects("format-3/deployed.json");
+    const applied = readStoredObjects("format-1/installation.json").find(({ kind }) => kind === "Deployment");
+    expect([hasMark(deployed), hasMark(applied)]).to.deep.equal([true, false]);
+    expect(listApplyManagers(deployed)).to.deep.equal([FIELD_MANAGER]);
   });
 });
