@@ -51,8 +51,8 @@ export async function findLosses(
 /** Returns a reason if the file shares no webhook with the server. Two projects can both have the default name. */
 function findOtherProject({ release }: Run, { configurations }: Installed): string[] {
   const registered = new Set(
-    configurations.flatMap(({ metadata, webhooks = [] }) =>
-      webhooks.map(({ name }) => name).filter((name) => name !== createReachabilityEndpoint(metadata.name).name),
+    configurations.flatMap(({ metadata: { name: owner = "" }, webhooks = [] }) =>
+      webhooks.map(({ name }) => name).filter((name) => name !== createReachabilityEndpoint(owner).name),
     ),
   );
   if (registered.size === 0 || release.registration.endpoints.some(({ name }) => registered.has(name))) return [];

@@ -13,7 +13,7 @@ export interface Installed {
   readonly deployment: KubernetesObject | undefined;
   readonly hasNamespace: boolean;
   /** The installation's webhook configurations, including those of a former `registration.name`. */
-  readonly configurations: readonly (KubernetesObject & WebhookConfiguration)[];
+  readonly configurations: readonly (KubernetesObject & Partial<Pick<WebhookConfiguration, "webhooks">>)[];
 }
 
 export async function readInstalled({ connection, release }: Run): Promise<Installed> {
