@@ -204,9 +204,9 @@ const writeTests: Record<string, ClusterTest> = {
     deepEqual(await cluster.get(CONFIG_MAPS, "a", { namespace }), undefined);
     const stored = await cluster.apply(CONFIG_MAPS, configMap(namespace, "a", { old: "1" }), writer);
     const changed = configMap(namespace, "a", { new: "1" });
-    deepEqual((await cluster.apply(CONFIG_MAPS, changed, dryRun))["data"], { new: "1" });
+    deepEqual(((await cluster.apply(CONFIG_MAPS, changed, dryRun)) as { data?: object }).data, { new: "1" });
     deepEqual(await cluster.get(CONFIG_MAPS, "a", { namespace }), stored);
-    deepEqual((await cluster.apply(CONFIG_MAPS, changed, writer))["data"], { new: "1" });
+    deepEqual(((await cluster.apply(CONFIG_MAPS, changed, writer)) as { data?: object }).data, { new: "1" });
   },
   "checks the resourceVersion of an apply() only if the object exists": async (cluster, namespace) => {
     const object = configMap(namespace, "a", {}, { resourceVersion: "1" });
