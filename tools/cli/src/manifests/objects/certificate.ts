@@ -3,15 +3,13 @@ import { namespacedMetadata } from "./metadata.ts";
 
 /** Returns the object from which cert-manager creates the server's certificate. */
 export function createCertificate(installation: Installation, issuerRef: NonNullable<Installation["issuerRef"]>) {
-  const { name, namespace } = installation;
   return {
     apiVersion: "cert-manager.io/v1",
     kind: "Certificate",
     metadata: namespacedMetadata(installation),
     spec: {
-      secretName: getCertificateSecretName(name),
-      // The API server uses the first name. The others are for manual checks and probes.
-      dnsNames: [`${name}.${namespace}.svc`, `${name}.${namespace}`, `${name}.${namespace}.svc.cluster.local`],
+      secretName: getCertificateSecretName(installation.name),
+      dnsNames: getCertificateDnsNames(installation),
       duration: "2160h",
       // Renew every 15 days. Only a renewal picks up a new CA, and by default the old one has just 30 days left.
       renewBefore: "1800h",
@@ -20,6 +18,11 @@ export function createCertificate(installation: Installation, issuerRef: NonNull
       issuerRef,
     },
   };
+}
+
+/** Returns the names in the certificate. The API server uses the first. The others are for manual checks and probes. */
+export function getCertificateDnsNames({ name, namespace }: Pick<Installation, "name" | "namespace">): string[] {
+  return [`${name}.${namespace}.svc`, `${name}.${namespace}`, `${name}.${namespace}.svc.cluster.local`];
 }
 
 /** Returns the name of the Secret in which cert-manager stores a Certificate. */
