@@ -43,21 +43,27 @@ export async function deleteObjects(run: Run): Promise<void> {
   // A replica that still runs could write its key or its webhooks again.
   await waitForPods(run);
   await removeWebhooks(run);
-  const state = await readState(connection, server, plan.rbac);
+  const found = [...plan.configurations, ...plan.workload, ...plan.rbac, ...plan.managed];
+  const state = await readState(connection, server, found);
   // Keep what the list promised to keep, even if the other server has gone since.
   const listed = new Set(plan.state.objects.map(describe));
+  const promised = new Set(plan.state.kept.map(({ object }) => describe(object)));
   const isKept = (object: KubernetesObject): boolean =>
-    plan.state.neighbour !== undefined && object.kind !== "Secret" && !listed.has(describe(object));
+    promised.has(describe(object)) ||
+    (plan.state.neighbour !== undefined && object.kind !== "Secret" && !listed.has(describe(object)));
   const objects = state.objects.filter((object) => !isKept(object));
-  if (plan.state.neighbour === undefined) {
-    for (const line of formatKept({ ...state, otherSecrets: [] })) terminal.stdout.write(`${line}\n`);
+  const announced = new Set(formatKept(plan.state, []));
+  const neighbour = plan.state.neighbour ?? state.neighbour;
+  for (const line of formatKept({ ...state, otherSecrets: [], neighbour }, [])) {
+    if (!announced.has(line)) terminal.stdout.write(`${line}\n`);
   }
+  // Approvals go first, because after an interruption, only the other objects show that they're this server's.
+  await removeApprovals(run, objects.filter(isApproval));
   await removeInOrder(
     run,
     "keys and Leases",
     objects.filter((object) => !isApproval(object)),
   );
-  await removeApprovals(run, objects.filter(isApproval));
   await removeInOrder(run, "roles and bindings", plan.rbac);
 }
 

@@ -1,7 +1,8 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { belongsToInstallation, DEPLOYMENTS, readConfigurations } from "@gatewright/kubernetes/registration";
 import { listConfigurations } from "../../status/read-installation.ts";
-import { describe, findTool, isRbac, listOwn, selectOwn } from "../own-objects.ts";
+import { describe, findTool, getResource, isRbac, listOwn, selectOwn } from "../own-objects.ts";
+import { hasSelectorLabels, selectManaged } from "./managed.ts";
 import { isApproval, type NamedServer, readState, type State } from "./state.ts";
 
 /** What an uninstall deletes, in this order. */
@@ -9,6 +10,8 @@ export interface UninstallPlan {
   readonly configurations: readonly KubernetesObject[];
   /** The Deployment with the server's name, which is also in `workload` if it's ours. */
   readonly deployment: KubernetesObject | undefined;
+  /** The ServiceAccount with the server's name, whoever owns it. */
+  readonly serviceAccount: KubernetesObject | undefined;
   /** The objects of the manifests, except the Namespace, roles and bindings. */
   readonly workload: readonly KubernetesObject[];
   readonly state: State;
@@ -17,21 +20,29 @@ export interface UninstallPlan {
    * its keys. Without the ServiceAccount, they grant nothing.
    */
   readonly rbac: readonly KubernetesObject[];
+  /** The server's objects that stay, because a tool still manages them. */
+  readonly managed: readonly KubernetesObject[];
 }
 
 /** Finds a server's objects in the cluster, because the file may have changed since it was installed. */
 export async function planUninstall(connection: ClusterConnection, server: NamedServer): Promise<UninstallPlan> {
-  const [configurations, deployment, own] = await Promise.all([
+  const [configurations, deployment, serviceAccount, own] = await Promise.all([
     listOwnConfigurations(connection, server),
     connection.get(DEPLOYMENTS, server.name, { namespace: server.namespace }),
+    connection.get(getResource({ kind: "ServiceAccount" }), server.name, { namespace: server.namespace }),
     listOwn(connection, server),
   ]);
-  const rbac = own.filter(isRbac);
+  const found = [...configurations, ...own];
+  const managed = selectManaged(found);
+  const deleted = own.filter((object) => !managed.includes(object));
+  const rbac = deleted.filter(isRbac);
   return {
     configurations,
     deployment,
-    workload: own.filter((object) => !isRbac(object)),
-    state: await readState(connection, server, own),
+    serviceAccount,
+    managed,
+    workload: deleted.filter((object) => !isRbac(object)),
+    state: await readState(connection, server, found),
     // The garbage collector deletes the ClusterRole with its binding, so the Roles must be gone by then.
     rbac: rbac.toSorted((a, b) => Number(a.kind.startsWith("Cluster")) - Number(b.kind.startsWith("Cluster"))),
   };
@@ -56,9 +67,16 @@ export function listDeletions({ configurations, workload, state, rbac }: Uninsta
   return [...configurations, ...workload, ...state.objects, ...rbac];
 }
 
-/** Returns why the Deployment isn't ours to delete. While it runs, it may need the other objects. */
-export function findOtherOwner(deployment: KubernetesObject | undefined, server: NamedServer): string | undefined {
-  const tool = findTool(deployment);
+/** Returns why the installation isn't ours to delete. While it exists, it may need the other objects. */
+export function findOtherOwner(plan: UninstallPlan, server: NamedServer): string | undefined {
+  const { deployment, serviceAccount, configurations, managed } = plan;
+  // If there's nothing to delete, a ServiceAccount with other labels is another application's.
+  const isServers = serviceAccount && (hasSelectorLabels(serviceAccount, server) || listDeletions(plan).length > 0);
+  const tool =
+    findTool(deployment) ??
+    findTool(isServers ? serviceAccount : undefined) ??
+    // Webhooks can't stay like other objects, because they would fail without the server.
+    findTool(configurations.find((configuration) => managed.includes(configuration)));
   if (tool !== undefined) return `${tool}: uninstall it there, and then run this command to delete what is left`;
   if (deployment === undefined || selectOwn([deployment], server).length > 0) return undefined;
   return `${describe(deployment)} doesn't have the labels of gatewright manifests. If it's the server, run gatewright unregister, delete it the way you installed it, and then run this command to delete its keys`;
@@ -76,12 +94,16 @@ export function formatPlan(plan: UninstallPlan, { namespace }: NamedServer): str
   return [
     ...deleted.map((text) => `delete  ${text}`),
     `keep    Namespace ${namespace}, and all other objects that plugins have created`,
-    ...formatKept(state),
+    ...formatKept(state, plan.managed),
   ];
 }
 
-export function formatKept({ otherSecrets, neighbour }: State): string[] {
+export function formatKept({ kept, otherSecrets, neighbour }: State, managed: readonly KubernetesObject[]): string[] {
   return [
+    ...[...managed.map((object) => ({ object, reason: findTool(object) })), ...kept].map(
+      ({ object, reason }) =>
+        `keep    ${describe(object)}, because ${reason?.replace(`manages ${describe(object)}`, "manages it")}`,
+    ),
     ...otherSecrets.map((secret) => `keep    ${describe(secret)}, which doesn't have this server's name`),
     ...(neighbour ? [`keep    plugins' Roles and Leases, because another server may use them (${neighbour})`] : []),
   ];

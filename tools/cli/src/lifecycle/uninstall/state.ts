@@ -1,13 +1,15 @@
 // Finds what a server writes into its namespace while it runs: keys, leader Leases and approvals.
 
 import { isDeepStrictEqual } from "node:util";
-import { type ClusterConnection, type KubernetesObject, matchesLabelSelector, type PolicyRule } from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject, PolicyRule } from "@gatewright/core";
 import { certificatePolicyRules } from "@gatewright/kubernetes";
-import { DEPLOYMENTS, getLeaseName, INSTALLATION_ANNOTATION } from "@gatewright/kubernetes/registration";
-import { getCertificateSecretName } from "../../manifests/objects/certificate.ts";
-import { selectorLabels } from "../../manifests/objects/metadata.ts";
+import { getLeaseName, INSTALLATION_ANNOTATION } from "@gatewright/kubernetes/registration";
 import { listConfigurations } from "../../status/read-installation.ts";
-import { describe, getResource, type Server, selectOwn } from "../own-objects.ts";
+import { describe, findTool, getResource, type Server, selectOwn } from "../own-objects.ts";
+import { readIssuedSecret } from "./issued-secret.ts";
+import { hasSelectorLabels } from "./managed.ts";
+
+const SERVER_SELECTOR = "app.kubernetes.io/name=gatewright";
 
 /** A server, with the other names in its configuration file. */
 export interface NamedServer extends Server {
@@ -19,6 +21,8 @@ export interface NamedServer extends Server {
 
 export interface State {
   readonly objects: readonly KubernetesObject[];
+  /** What would be in `objects` if a tool or another server didn't use it. */
+  readonly kept: readonly { readonly object: KubernetesObject; readonly reason: string }[];
   /** Secrets with Gatewright's label and another name, such as that of an operator that embeds Gatewright. */
   readonly otherSecrets: readonly KubernetesObject[];
   /** An object that shows that another server uses the namespace. Then `objects` has no plugin's Roles and Leases. */
@@ -38,28 +42,64 @@ export async function readState(
   const { name, namespace } = server;
   const list = async (kind: string, labelSelector?: string): Promise<readonly KubernetesObject[]> =>
     (await connection.list(getResource({ kind }), { namespace, labelSelector })).items;
-  const [secrets, issued, leases, roles] = await Promise.all([
+  const [secrets, leases, roles, deployments] = await Promise.all([
     list("Secret", "app.kubernetes.io/managed-by=gatewright"),
-    connection.get(getResource({ kind: "Secret" }), getCertificateSecretName(name), { namespace }),
     list("Lease"),
     list("Role"),
+    list("Deployment", SERVER_SELECTOR),
   ]);
   const names = listStateNames(server, own);
   const keys = secrets.filter(({ metadata }) => names.secrets.has(metadata.name ?? ""));
+  const otherSecrets = secrets.filter((secret) => !keys.includes(secret));
   const leaderLeases = leases.filter(isLeaderLease);
-  const neighbour = await findNeighbour(connection, server, leaderLeases);
+  const ownLeases = leaderLeases.filter(({ metadata }) => names.leases.has(metadata.name ?? ""));
+  const pluginLeases = leaderLeases.filter(isPluginLease);
+  const isKnown = own.length + keys.length + ownLeases.length > 0;
+  const [issued, neighbour] = await Promise.all([
+    readIssuedSecret(connection, server, isKnown),
+    findNeighbour(connection, server, leaderLeases, deployments),
+  ]);
+  // With its own certificate and manual registration, a server leaves only its plugins' Leases. They count as its
+  // trace unless another server has left something too.
+  const leftOnlyPluginLeases =
+    pluginLeases.length > 0 && pluginLeases.length === leaderLeases.length && otherSecrets.length === 0;
+  const hasTrace = isKnown || issued !== undefined || leftOnlyPluginLeases;
   // Plugins' Roles and Leases don't say which server they belong to.
-  const shared = neighbour === undefined ? [...leaderLeases.filter(isPluginLease), ...roles.filter(isApproval)] : [];
-  return {
-    objects: [
-      ...keys,
-      ...(issued !== undefined && isIssuedFor(issued, name) ? [issued] : []),
-      ...leaderLeases.filter(({ metadata }) => names.leases.has(metadata.name ?? "")),
-      ...shared,
-    ],
-    otherSecrets: secrets.filter((secret) => !keys.includes(secret)),
-    neighbour,
-  };
+  const shared = hasTrace && neighbour === undefined ? [...roles.filter(isApproval), ...pluginLeases] : [];
+  const candidates = [...shared, ...keys, ...(issued === undefined ? [] : [issued]), ...ownLeases];
+  const others = [...deployments, ...roles].filter(({ metadata }) => metadata.name !== name);
+  const objects: KubernetesObject[] = [];
+  const kept: State["kept"][number][] = [];
+  for (const object of candidates) {
+    const user = isApproval(object) ? undefined : others.find((other) => isUsedBy(object, other, server));
+    const reason = findTool(object) ?? (user && `another server uses it (${describe(user)})`);
+    if (reason === undefined) objects.push(object);
+    else kept.push({ object, reason });
+  }
+  return { objects, kept, otherSecrets, neighbour };
+}
+
+/** Returns whether a Secret or a Lease is named by the Role or the Deployment of another server. */
+function isUsedBy(
+  { kind, metadata: { name = "" } }: KubernetesObject,
+  user: KubernetesObject,
+  server: Server,
+): boolean {
+  if (hasSelectorLabels(user, server)) return false;
+  if (user.kind === "Deployment") return kind === "Secret" && listMountedSecrets(user).includes(name);
+  const rules = (user as { rules?: PolicyRule[] | null }).rules ?? [];
+  const resource = kind === "Secret" ? "secrets" : "leases";
+  const isServer = user.metadata.labels?.["app.kubernetes.io/name"] === "gatewright";
+  // A hand-written server has other labels, but it must be allowed to update the object, unlike a backup job.
+  return rules.some(
+    ({ resources, resourceNames, verbs }) =>
+      resources?.includes(resource) && resourceNames?.includes(name) && (isServer || verbs?.includes("update")),
+  );
+}
+
+function listMountedSecrets({ spec }: KubernetesObject): (string | undefined)[] {
+  const { template } = spec as { template: { spec: { volumes?: { secret?: { secretName?: string } }[] } } };
+  return (template.spec.volumes ?? []).map(({ secret }) => secret?.secretName);
 }
 
 /** Returns the names that the server's certificate Secret and its registration Lease can have. */
@@ -88,12 +128,6 @@ export function isApproval({ kind, metadata }: KubernetesObject): boolean {
   return kind === "Role" && Object.keys(metadata.labels ?? {}).some((key) => key.includes(".gatewright.dev/"));
 }
 
-function isIssuedFor(secret: KubernetesObject, certificate: string): boolean {
-  const { labels = {}, annotations = {} } = secret.metadata;
-  const owner = annotations["cert-manager.io/certificate-name"];
-  return owner === undefined ? "controller.cert-manager.io/fao" in labels : owner === certificate;
-}
-
 /** Plugins write as `gatewright-<plugin>`, so this leaves out their own Leases, such as name records. */
 function isLeaderLease({ metadata }: KubernetesObject): boolean {
   return (metadata.managedFields ?? []).some(({ manager }) => manager === "gatewright");
@@ -112,12 +146,11 @@ async function findNeighbour(
   connection: ClusterConnection,
   server: Server,
   leaderLeases: readonly KubernetesObject[],
+  deployments: readonly KubernetesObject[],
 ): Promise<string | undefined> {
   const { name, namespace } = server;
-  const labelSelector = "app.kubernetes.io/name=gatewright";
-  const [deployments, bindings, pods, configurations] = await Promise.all([
-    connection.list(DEPLOYMENTS, { namespace, labelSelector }),
-    connection.list(getResource({ kind: "RoleBinding" }), { namespace, labelSelector }),
+  const [bindings, pods, configurations] = await Promise.all([
+    connection.list(getResource({ kind: "RoleBinding" }), { namespace, labelSelector: SERVER_SELECTOR }),
     connection.list("v1/pods", { namespace }),
     listConfigurations(connection),
   ]);
@@ -132,11 +165,10 @@ async function findNeighbour(
     return installation.startsWith(`${namespace}/`) && installation !== `${namespace}/${name}`;
   };
   const holders = leaderLeases.map(({ spec }) => (spec as { holderIdentity?: string } | undefined)?.holderIdentity);
-  const isOtherLeader = ({ metadata }: KubernetesObject): boolean =>
-    !matchesLabelSelector({ matchLabels: selectorLabels(server) }, metadata.labels) &&
-    holders.some((holder) => holder?.startsWith(`${metadata.name}_`));
+  const isOtherLeader = (pod: KubernetesObject): boolean =>
+    !hasSelectorLabels(pod, server) && holders.some((holder) => holder?.startsWith(`${pod.metadata.name}_`));
   const evidence =
-    deployments.items.find(({ metadata }) => metadata.name !== name) ??
+    deployments.find(({ metadata }) => metadata.name !== name) ??
     bindings.items.find(isOtherServer) ??
     configurations.find(isRegisteredHere) ??
     pods.items.find(isOtherLeader);

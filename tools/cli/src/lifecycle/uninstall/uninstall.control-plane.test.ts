@@ -71,7 +71,10 @@ describe("gatewright uninstall, with a real API server", () => {
     const body = { metadata: { name, labels }, spec: POD_SPEC };
     // Remove the labels of the manifests, because their Pod Security level would reject this Pod.
     await cluster.put("Namespace", namespace);
-    const { status, text } = await plane.request(`/api/v1/namespaces/${namespace}/pods`, { body });
+    // Pod Security reads the labels from a cache.
+    const path = `/api/v1/namespaces/${namespace}/pods`;
+    await waitUntil(async () => (await plane.request(`${path}?dryRun=All`, { body })).status === 201);
+    const { status, text } = await plane.request(path, { body });
     expect(status, text).to.equal(201);
   }
 
@@ -212,6 +215,122 @@ describe("gatewright uninstall, with a real API server", () => {
     }
     await expectSuccess("--name", "tool");
     expect(await cluster.diff(original)).to.deep.equal(["Namespace tool-system"]);
+  });
+
+  it("keeps a Secret and a Lease that another server's Role or Deployment names", async () => {
+    const namespace = "renamed";
+    const file = await cluster.install({ name: "olds", namespace });
+    await cluster.install({ name: "news", namespace, secret: "olds-tls" });
+    const rules = (resource: string, name: string, verb: string) => ({
+      rules: [{ apiGroups: ["*"], resources: [resource], resourceNames: [name], verbs: [verb] }],
+    });
+    await cluster.put("Role", "renamed/operator", {}, rules("leases", "olds-registration", "update"));
+    await cluster.put("Role", "renamed/backup", {}, rules("secrets", "olds-tls", "get"));
+    expect(await expectSuccess("-c", file))
+      .to.include("keep    Secret renamed/olds-tls, because another server uses it (Role renamed/news)")
+      .and.include("keep    Lease renamed/olds-registration, because another server uses it (Role renamed/operator)");
+    await connection.delete(getResource({ kind: "Role" }), "news", { namespace });
+    const spec = { template: { spec: { volumes: [{ name: "ca", secret: { secretName: "olds-tls" } }] } } };
+    await cluster.put("Deployment", "renamed/news", {}, { spec }, "other");
+    expect(await expectSuccess("-c", file)).to.include("uses it (Deployment renamed/news)");
+    expect(await cluster.snapshot()).to.include.keys("Secret renamed/olds-tls", "Lease renamed/olds-registration");
+    await connection.delete(DEPLOYMENTS, "news", { namespace });
+    expect(await expectSuccess("-c", file)).to.include("delete  Secret renamed/olds-tls");
+  });
+
+  it("keeps single objects that a tool manages, in a second run too, and refuses if they're webhooks", async () => {
+    const original = await cluster.snapshot();
+    const file = await cluster.install({ name: "part" });
+    const labels = { "kustomize.toolkit.fluxcd.io/name": "security" };
+    const kept = ["NetworkPolicy part-system/part", "Role part-system/part", "Secret part-system/part-tls"];
+    for (const [kind = "", path = ""] of kept.map((object) => object.split(" "))) {
+      await cluster.put(kind, path, { labels }, {}, "flux");
+    }
+    await cluster.put("ValidatingWebhookConfiguration", "part", { labels }, {}, "flux");
+    await expectRefusal(/Flux manages ValidatingWebhookConfiguration part/, "-c", file);
+    await connection.delete(getResource({ kind: "ValidatingWebhookConfiguration" }), "part");
+    for (let run = 0; run < 2; run++) {
+      const out = await expectSuccess("-c", file);
+      for (const object of kept) expect(out).to.include(`keep    ${object}, because Flux manages it`);
+      expect(await cluster.diff(original)).to.deep.equal(["Namespace part-system", ...kept]);
+    }
+  });
+
+  it("deletes the ConfigMap that Flux doesn't prune", async () => {
+    const original = await cluster.snapshot();
+    const file = await cluster.install({ name: "flux" });
+    const path = (await cluster.diff(original)).find((object) => object.startsWith("ConfigMap"))?.split(" ")[1] ?? "";
+    await cluster.put("ConfigMap", path, { labels: { "kustomize.toolkit.fluxcd.io/name": "hooks" } }, {}, "flux");
+    await connection.delete(DEPLOYMENTS, "flux", { namespace: "flux-system" });
+    await expectSuccess("-c", file);
+    expect(await cluster.diff(original)).to.deep.equal(["Namespace flux-system"]);
+  });
+
+  it("refuses while Helm manages the ServiceAccount, and then deletes what Helm left", async () => {
+    await cluster.put("Namespace", "chart-system");
+    const original = await cluster.snapshot();
+    const labels = { ...objectLabels({ name: "chart" }), "app.kubernetes.io/managed-by": "Helm" };
+    const annotations = { "meta.helm.sh/release-name": "release" };
+    await cluster.put("ServiceAccount", "chart-system/chart", { annotations });
+    expect((await cluster.run(["--name", "chart"])).err).to.include("chart-system/chart is not installed");
+    await cluster.put("ServiceAccount", "chart-system/chart", { labels, annotations });
+    await expectRefusal(/Helm manages ServiceAccount chart-system\/chart/, "--name", "chart");
+    await cluster.put("Secret", "chart-system/chart-tls", { labels: MANAGED });
+    await cluster.putApproval("chart-system/approval");
+    await expectRefusal(/Helm manages ServiceAccount chart-system\/chart/, "--name", "chart", "--force");
+    await connection.delete("v1/serviceaccounts", "chart", { namespace: "chart-system" });
+    await expectSuccess("--name", "chart");
+    expect(await cluster.diff(original)).to.deep.equal([]);
+  });
+
+  it("deletes approvals and cert-manager's Secret only with a trace of the server, which goes last", async () => {
+    await cluster.put("Namespace", "web-system");
+    const empty = await cluster.snapshot();
+    const putIssued = (names?: string) =>
+      cluster.put("Secret", "web-system/web-issued", {
+        annotations: { "cert-manager.io/certificate-name": "web", "cert-manager.io/alt-names": names },
+      });
+    await cluster.putApproval("web-system/approval");
+    for (const names of [undefined, "example.com,web.web-system.svc"]) {
+      await putIssued(names);
+      expect((await cluster.run(["--name", "web", "--yes"])).err).to.include("web-system/web is not installed");
+      expect(await cluster.diff(empty)).to.have.length(2);
+    }
+    await putIssued("web.web-system,web.web-system.svc,web.web-system.svc.cluster.local");
+    const interrupt = (call: string): void => {
+      if (call.startsWith("delete")) throw new CommandError("interrupted", exitCodes.rejected);
+    };
+    expect(await runObserved({ name: "web" }, interrupt)).to.include("interrupted");
+    await expectSuccess("--name", "web");
+    expect(await cluster.diff(empty)).to.deep.equal([]);
+
+    // A server with its own certificate and manual registration leaves only these.
+    await cluster.putApproval("web-system/approval");
+    await cluster.putLease("web-system/gatewright-namespace-tenancy", "gatewright");
+    await expectSuccess("--name", "web");
+    expect(await cluster.diff(empty)).to.deep.equal([]);
+  });
+
+  it("leaves the Secret of a Certificate that isn't the server's", async () => {
+    const file = await cluster.install({ name: "site" });
+    const annotations = { "cert-manager.io/certificate-name": "site" };
+    await cluster.put("Secret", "site-system/site-issued", { annotations });
+    const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+    const spec = {
+      group: "cert-manager.io",
+      scope: "Namespaced",
+      names: { plural: "certificates", kind: "Certificate" },
+      versions: [{ name: "v1", served: true, storage: true, schema }],
+    };
+    await cluster.put("CustomResourceDefinition", "certificates.cert-manager.io", {}, { spec });
+    const putCertificate = () =>
+      cluster.put("Certificate", "site-system/site", {}, { spec: { secretName: "site-issued" } });
+    await waitUntil(() => putCertificate().then(Boolean, () => false));
+    await expectSuccess("-c", file);
+    expect(await cluster.snapshot()).to.include.keys("Secret site-system/site-issued");
+    // Later tests expect a cluster without cert-manager.
+    await connection.delete(CRDS, "certificates.cert-manager.io");
+    await waitUntil(async () => (await plane.request("/apis/cert-manager.io/v1")).status === 404);
   });
 
   it("leaves a Deployment with other labels, and the keys that it may use", async () => {

@@ -31,7 +31,7 @@ export async function uninstall(
     throw withOutcome(error, `${NOTHING_DELETED}. Run the command as a user who has this permission`);
   });
   const deletions = listDeletions(plan);
-  const lines = deletions.length === 0 ? formatKept(plan.state) : formatPlan(plan, server);
+  const lines = deletions.length === 0 ? formatKept(plan.state, plan.managed) : formatPlan(plan, server);
   for (const line of lines) terminal.stdout.write(`${line}\n`);
   if (deletions.length === 0) return void terminal.stderr.write(`${installation} is not installed\n`);
   if (!server.yes) await confirm(terminal, `Uninstall ${installation}? [y/N] `);
@@ -58,11 +58,12 @@ export async function uninstall(
 /** @throws CommandError if the server isn't ours to uninstall, if the cluster needs it, or if the user may not */
 async function planAndCheck(connection: ClusterConnection, server: UninstallOptions): Promise<UninstallPlan> {
   const plan = await planUninstall(connection, server);
-  const otherOwner = findOtherOwner(plan.deployment, server);
+  const otherOwner = findOtherOwner(plan, server);
   if (otherOwner !== undefined) refuse([otherOwner], NOTHING_DELETED);
   if (listDeletions(plan).length === 0) return plan;
   if (!server.force) {
-    const dependents = await findDependents(connection, `${server.namespace}/${server.name}`, plan.rbac);
+    const roles = [...plan.rbac, ...plan.managed];
+    const dependents = await findDependents(connection, `${server.namespace}/${server.name}`, roles);
     refuse(dependents, `${NOTHING_DELETED}. To uninstall anyway, use --force`);
   }
   const missing = await findMissingPermissions(connection, plan);
