@@ -12,6 +12,8 @@ export interface Change {
   readonly object: KubernetesObject;
   /** `blocked` means that one of the server's own webhooks must review the object, and doesn't respond. */
   readonly action: "create" | "update" | "unchanged" | "blocked";
+  /** What the API server would store, if the dry run succeeded. */
+  readonly result?: KubernetesObject;
   /** From the API server and from admission webhooks. */
   readonly warnings: readonly string[];
 }
@@ -59,7 +61,7 @@ async function previewChange(run: Run, installed: Installed, object: KubernetesO
     });
     if (existing === undefined) return { object, action: "create", warnings };
     const isSame = isDeepStrictEqual(getContent(result), getContent(existing));
-    return { object, action: isSame ? "unchanged" : "update", warnings };
+    return { object, action: isSame ? "unchanged" : "update", result, warnings };
   } catch (error) {
     const { status, cause, message } = error as ClusterError;
     const { details, message: reason = message } = (cause ?? {}) as Status;

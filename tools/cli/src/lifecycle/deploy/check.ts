@@ -1,13 +1,14 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { withProgress } from "../../terminal/progress.ts";
-import { describe } from "../own-objects.ts";
+import { describe, findTool } from "../own-objects.ts";
 import { listPods } from "../wait-for-pods.ts";
 import { applyObject, type Change, previewChanges } from "./apply.ts";
 import { assertValidWebhooks, findLosses } from "./check-webhooks.ts";
 import { findConflicts } from "./conflicts.ts";
 import type { Installed } from "./installed.ts";
-import { hasMark } from "./mark.ts";
+import { mergeNamespace } from "./namespace.ts";
 import { listObsolete, withoutMounted } from "./obsolete.ts";
+import { mayDropPatches } from "./patches.ts";
 import { findMissingPermissions } from "./permissions.ts";
 import { type Run, refuse, say } from "./run.ts";
 
@@ -28,7 +29,7 @@ export async function checkRelease(run: Run, installed: Installed): Promise<Chan
   const { terminal, options } = run;
   refuse(findConflicts(run, installed));
   const changes = await withProgress(terminal, "checking the release", () => findChanges(run, installed));
-  const needsTakeOver = options.takeOver !== true && mayDropPatches(installed, changes);
+  const needsTakeOver = options.takeOver !== true && mayDropPatches(installed, changes.manifests, changes.unused);
   for (const { object, warnings } of changes.manifests) {
     for (const warning of warnings) say(run, `warning: ${describe(object)}: ${warning}`);
   }
@@ -57,14 +58,29 @@ async function findChanges(run: Run, installed: Installed): Promise<Changes> {
   // The later steps list Pods too, so find out now whether this user can.
   const [unused] = await Promise.all([withoutMounted(run, obsolete), listPods(connection, release.server)]);
   refuse(await findMissingPermissions(run, installed, obsolete));
-  const manifests = await previewManifests(run, installed);
+  const manifests = withoutManaged(installed, await previewManifests(run, installed));
   refuse(findDeadlock(run, manifests));
   return { manifests, obsolete, unused };
 }
 
+/**
+ * Leaves out the objects that Helm, Argo CD or Flux manages, because even an apply that changes nothing adds our mark.
+ *
+ * @throws CommandError if one of them would change
+ */
+function withoutManaged({ objects }: Installed, changes: readonly Change[]): Change[] {
+  const getTool = ({ object }: Change) => findTool(objects.get(describe(object)));
+  const tools = changes.filter(({ action }) => action !== "unchanged").flatMap((change) => getTool(change) ?? []);
+  refuse(tools.map((tool) => `${tool}: change it there, with the output of gatewright manifests`));
+  return changes.filter((change) => getTool(change) === undefined);
+}
+
 /** A dry run can't see into a missing namespace, so this creates it once everything else has passed. */
 async function previewManifests(run: Run, installed: Installed): Promise<Change[]> {
-  const { objects, server } = run.release;
+  const { server } = run.release;
+  const objects = run.release.objects.map((object) =>
+    object.kind === "Namespace" ? mergeNamespace(object, installed.objects.get(describe(object))) : object,
+  );
   const changes = await previewChanges(run, installed, objects);
   const namespace = changes.find(({ object, action }) => object.kind === "Namespace" && action === "create");
   if (namespace === undefined) return changes;
@@ -87,9 +103,4 @@ function findDeadlock({ release }: Run, changes: readonly Change[]): string[] {
   return [
     `the server is down, and its webhooks must review ${names}: run gatewright unregister, deploy again, and then run gatewright register`,
   ];
-}
-
-function mayDropPatches({ deployment }: Installed, { manifests, unused }: Changes): boolean {
-  if (deployment === undefined || hasMark(deployment)) return false;
-  return unused.length > 0 || manifests.some(({ action }) => action !== "unchanged");
 }

@@ -225,6 +225,73 @@ describe("gatewright deploy, with a real API server", () => {
       }
     });
 
+    it("needs --take-over for an overlay with its own field manager, or whose Deployment is gone", async () => {
+      const cwd = await named("patched");
+      const objects = parseAllDocuments(await getManifests(cwd)).map((document) => document.toJS());
+      objects.find(({ kind }) => kind === "NetworkPolicy").spec.ingress[0].from = [{ podSelector: {} }];
+      const overlay = { apiVersion: "v1", kind: "List", items: objects };
+      const deployment = "deployment/patched --namespace patched-system";
+      const expectProtected = async () => {
+        const { out } = await expectFailure(deploy(cwd, "--timeout", "0"), "--take-over");
+        expect(out).to.include("update  NetworkPolicy");
+        await expectApplied(cwd, "--take-over");
+      };
+      await kubectl("apply --server-side -f -", overlay);
+      await kubectl(`delete ${deployment}`);
+      await expectProtected();
+
+      await kubectl(`scale ${deployment} --replicas 3`);
+      await kubectl(`rollout restart ${deployment}`);
+      await expectApplied(cwd, "--image", "example.com/hook:2");
+      await kubectl(`delete ${deployment}`);
+      await expectApplied(await named("patched", {}, { metrics: { port: 9090 } }));
+
+      await expectApplied(cwd);
+      await kubectl("apply --server-side --force-conflicts --field-manager=ci -f -", overlay);
+      await expectProtected();
+    });
+
+    it("keeps an administrator's Namespace labels, and only changes a Pod Security level that it chose", async () => {
+      const enforce = "pod-security.kubernetes.io/enforce";
+      const labels = { "app.kubernetes.io/name": "gatewright", team: "a", [enforce]: "baseline" };
+      const metadata = { name: "prepared-system", labels, annotations: { owner: "a" } };
+      const read = async (name: string) => (await plane.request(`/api/v1/namespaces/${name}-system`)).body.metadata;
+      await kubectl("apply --server-side -f -", { apiVersion: "v1", kind: "Namespace", metadata });
+      const privileged = await named("prepared", { hostNetwork: true });
+      await expectFailure(deploy(privileged, "--timeout", "0"), "has its own Pod Security level");
+      await expectApplied(await named("prepared"));
+      const { err } = await expectFailure(deploy(privileged, "--timeout", "0"), "has its own Pod Security level");
+      expect((await read("prepared")).labels).to.include(labels);
+      await kubectl(/run kubectl (.*)/.exec(err)?.[1] ?? "");
+      await expectApplied(privileged);
+      expect((await read("prepared")).annotations).to.include(metadata.annotations);
+
+      await expectApplied(await named("chosen"));
+      await expectApplied(await named("chosen", { hostNetwork: true }));
+      expect((await read("chosen")).labels[enforce]).to.equal("privileged");
+    });
+
+    it("refuses to change any object that a tool marks, and doesn't write one that is up to date", async () => {
+      const cwd = await named("marked");
+      await expectApplied(cwd);
+      const policy = "networkpolicy/marked --namespace marked-system";
+      await kubectl("label namespace/marked-system kustomize.toolkit.fluxcd.io/name=a");
+      await kubectl(`label ${policy} kustomize.toolkit.fluxcd.io/name=a`);
+      await kubectl(`annotate ${policy} gatewright.dev/deployed-`);
+      await expectApplied(cwd, "--image", "example.com/hook:2");
+      expect(await kubectl(`get ${policy} -o yaml`)).to.not.include("gatewright.dev/deployed");
+      await kubectl(`patch ${policy} --type merge -p {"spec":{"ingress":[]}}`);
+      await expectFailure(deploy(cwd, "--timeout", "0", "--force", "--take-over"), "Flux manages NetworkPolicy");
+    });
+
+    it("needs --force to replace another project's server that has no registered webhooks", async () => {
+      await expectApplied(await named("shared"));
+      const other = await named("shared", {}, { webhooks: { "other.example.com": NO_LATEST } });
+      await expectFailure(deploy(other, "--timeout", "0"), "none of the server's webhooks (pods.example.com)");
+      await expectApplied(await named("shared", { replicas: 3 }));
+      await expectApplied(other, "--force");
+    });
+
     it("counts the deletion of an object that an overlay has added as a change", async () => {
       const cwd = await named("added");
       await kubectl("apply --server-side -f -", await getManifests(cwd));

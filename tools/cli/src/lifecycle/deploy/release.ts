@@ -39,6 +39,6 @@ export async function planRelease(terminal: Terminal, { config, image, caFile }:
   const namespaceNote = describeOmittedNamespace("yaml", server);
   const objects = (createManifests(server) as KubernetesObject[])
     .filter(({ kind }) => kind !== "Namespace" || namespaceNote === undefined)
-    .map((object) => (object.kind === "Deployment" ? addMark(object) : object));
+    .map(addMark);
   return { server, registration, objects, namespaceNote };
 }
