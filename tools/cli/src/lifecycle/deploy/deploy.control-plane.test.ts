@@ -269,6 +269,13 @@ describe("gatewright deploy, with a real API server", () => {
       await expectApplied(await named("chosen"));
       await expectApplied(await named("chosen", { hostNetwork: true }));
       expect((await read("chosen")).labels[enforce]).to.equal("privileged");
+
+      // A takeover includes the level of the manifests.
+      await kubectl("apply --server-side -f -", await getManifests(await named("applied", { hostNetwork: true })));
+      await waitForController("applied");
+      await expectFailure(deploy(await named("applied")), "--take-over");
+      await expectApplied(await named("applied"), "--take-over");
+      expect((await read("applied")).labels[enforce]).to.equal("restricted");
     });
 
     it("refuses to change any object that a tool marks, and doesn't write one that is up to date", async () => {

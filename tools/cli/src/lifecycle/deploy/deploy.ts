@@ -2,7 +2,7 @@ import type { KubernetesObject } from "@gatewright/core";
 import { isUnregistered } from "@gatewright/kubernetes/registration";
 import { registerWebhooks } from "../../registration/register-webhooks.ts";
 import { describe } from "../own-objects.ts";
-import { checkRelease } from "./check.ts";
+import { checkRelease } from "./checks/check-release.ts";
 import { getImage, type Installed, readInstalled } from "./installed.ts";
 import { prune, withoutMounted } from "./obsolete.ts";
 import {

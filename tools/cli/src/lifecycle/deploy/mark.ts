@@ -9,15 +9,25 @@ export const FIELD_MANAGER = "kubectl";
  */
 const MARK = "gatewright.dev/deployed";
 
+/** The names of a Deployment's webhooks, with commas. They tell two projects apart while nothing is registered. */
+const WEBHOOKS = "gatewright.dev/webhooks";
+
 /** Written by a client-side apply. From then on, the API server updates it for each of `FIELD_MANAGER`'s applies. */
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
 /** The server applies its roles' owners and rules, and `gatewright unregister` annotates the Deployment. */
 const OWN_MANAGERS = new Set(["gatewright-registration", "gatewright-cli"]);
 
-export function addMark(object: KubernetesObject): KubernetesObject {
-  const { metadata } = object;
-  return { ...object, metadata: { ...metadata, annotations: { ...metadata?.annotations, [MARK]: "true" } } };
+/** @param webhooks - recorded only on a Deployment */
+export function addMark(object: KubernetesObject, webhooks: readonly string[] = []): KubernetesObject {
+  const { kind, metadata } = object;
+  const marks = { [MARK]: "true", ...(kind === "Deployment" && { [WEBHOOKS]: webhooks.join(",") }) };
+  return { ...object, metadata: { ...metadata, annotations: { ...metadata?.annotations, ...marks } } };
+}
+
+/** Returns the webhooks that `gatewright deploy` last applied a Deployment for. */
+export function listMarkedWebhooks(deployment: KubernetesObject | undefined): string[] {
+  return deployment?.metadata?.annotations?.[WEBHOOKS]?.split(",").filter(Boolean) ?? [];
 }
 
 /** Returns whether nobody has applied an object with kubectl since `gatewright deploy` did. */
@@ -40,7 +50,9 @@ export function wasApplied(object: KubernetesObject): boolean {
   return listAppliers(object).size > 0 || object.metadata?.annotations?.[LAST_APPLIED] !== undefined;
 }
 
-/** Leaves out the annotations that only say who has applied an object. */
+/** Leaves out the annotations that only say who has applied an object, and for what. */
 export function withoutMark(annotations: Readonly<Record<string, string>> = {}): Record<string, string> {
-  return Object.fromEntries(Object.entries(annotations).filter(([key]) => key !== MARK && key !== LAST_APPLIED));
+  return Object.fromEntries(
+    Object.entries(annotations).filter(([key]) => ![MARK, WEBHOOKS, LAST_APPLIED].includes(key)),
+  );
 }

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
+import { createReachabilityEndpoint } from "@gatewright/kubernetes/registration";
 import { describeOmittedNamespace } from "../../manifests/formats.ts";
 import type { Installation } from "../../manifests/installation.ts";
 import { createManifests } from "../../manifests/manifests.ts";
@@ -37,8 +38,16 @@ export async function planRelease(terminal: Terminal, { config, image, caFile }:
   const ca = plan.isSelfRegistering ? undefined : await plan.findCa();
   const registration = ca === undefined ? plan : { ...plan, findCa: async () => ca };
   const namespaceNote = describeOmittedNamespace("yaml", server);
+  const webhooks = listWebhooks(registration);
   const objects = (createManifests(server) as KubernetesObject[])
     .filter(({ kind }) => kind !== "Namespace" || namespaceNote === undefined)
-    .map(addMark);
+    .map((object) => addMark(object, webhooks));
   return { server, registration, objects, namespaceNote };
+}
+
+/** Returns the names of the webhooks in the file. */
+function listWebhooks({ endpoints, settings }: RegistrationPlan): string[] {
+  const names = new Set(endpoints.map(({ name, configuredName = name }) => configuredName));
+  names.delete(createReachabilityEndpoint(settings.name).name);
+  return [...names];
 }

@@ -1,5 +1,4 @@
 import type { ClusterError, KubernetesObject } from "@gatewright/core";
-import { asObject } from "@gatewright/core/k8s";
 import {
   belongsToInstallation,
   createReachabilityEndpoint,
@@ -7,13 +6,11 @@ import {
   isProbeRejected,
   readConfigurations,
 } from "@gatewright/kubernetes/registration";
-import { parseDocument } from "yaml";
-import { paths } from "../../manifests/installation.ts";
-import { getConfigMapPrefix } from "../../manifests/objects/config-map.ts";
-import { findDependents } from "../dependents.ts";
-import { describe } from "../own-objects.ts";
-import { getTemplate, type Installed } from "./installed.ts";
-import { type Run, refuse, say } from "./run.ts";
+import { findDependents } from "../../dependents.ts";
+import { describe } from "../../own-objects.ts";
+import type { Installed } from "../installed.ts";
+import { listMarkedWebhooks } from "../mark.ts";
+import { type Run, refuse, say } from "../run.ts";
 
 /** Has the API server check the new webhooks, because an upgrade would roll out even if it rejects them. */
 export async function assertValidWebhooks(run: Run): Promise<void> {
@@ -49,36 +46,18 @@ export async function findLosses(
       return [];
     },
   );
-  return [...(await findOtherProject(run, installed)), ...dependents];
+  return [...findOtherProject(run, installed), ...dependents];
 }
 
 /** Returns a reason if the file shares no webhook with the server. Two projects can both have the default name. */
-async function findOtherProject(run: Run, { configurations, deployment }: Installed): Promise<string[]> {
+function findOtherProject(run: Run, { configurations, deployment }: Installed): string[] {
   const registered = configurations.flatMap(({ metadata: { name: owner = "" }, webhooks = [] }) =>
     webhooks.map(({ name }) => name).filter((name) => name !== createReachabilityEndpoint(owner).name),
   );
-  const current = new Set(registered.length > 0 ? registered : await readDeclaredWebhooks(run, deployment));
+  const current = new Set(registered.length > 0 ? registered : listMarkedWebhooks(deployment));
   const next = run.release.registration.endpoints.flatMap(({ name, configuredName = name }) => [name, configuredName]);
   if (current.size === 0 || next.some((name) => current.has(name))) return [];
   return [
     `the file has none of the server's webhooks (${[...current].join(", ")}). If the server is another project's, choose another deployment.name`,
   ];
-}
-
-/** Returns the webhooks in the YAML file that the server mounts. A TypeScript file is in the image, out of reach. */
-async function readDeclaredWebhooks(
-  { connection, release: { server } }: Run,
-  deployment: KubernetesObject | undefined,
-): Promise<string[]> {
-  const volumes = (deployment && getTemplate(deployment).spec?.volumes) ?? [];
-  const name = volumes
-    .flatMap(({ configMap }) => configMap?.name ?? [])
-    .find((mounted) => mounted.startsWith(getConfigMapPrefix(server.name)));
-  if (name === undefined) return [];
-  const configMap = await connection.get("v1/configmaps", name, { namespace: server.namespace });
-  const text = asObject(asObject(configMap)["data"])[paths.configFile];
-  if (typeof text !== "string") return [];
-  const document = parseDocument(text, { merge: true });
-  // A broken file must not stand in the way of its repair.
-  return document.errors.length > 0 ? [] : Object.keys(asObject(asObject(document.toJS())["webhooks"]));
 }

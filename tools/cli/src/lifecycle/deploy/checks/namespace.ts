@@ -1,23 +1,30 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { describe } from "../own-objects.ts";
-import { addMark, FIELD_MANAGER, hasMark, listAppliers, withoutMark } from "./mark.ts";
-import { refuse } from "./run.ts";
+import { getPodSecurityLevel } from "../../../manifests/objects/namespace.ts";
+import { describe } from "../../own-objects.ts";
+import { getTemplate, type Installed } from "../installed.ts";
+import { addMark, FIELD_MANAGER, hasMark, listAppliers, withoutMark } from "../mark.ts";
+import { refuse } from "../run.ts";
 
 const POD_SECURITY = "pod-security.kubernetes.io/";
 const ENFORCE = `${POD_SECURITY}enforce`;
 
 /**
  * Returns the Namespace to apply, so that an existing one keeps what its administrator has set. It has the mark only if
- * `gatewright deploy` chose its Pod Security levels, which then follow the configuration.
+ * Gatewright chose its Pod Security levels, which then follow the configuration.
  *
  * @throws CommandError if the administrator's level forbids the server's Pods
  */
-export function mergeNamespace(wanted: KubernetesObject, existing: KubernetesObject | undefined): KubernetesObject {
+export function mergeNamespace(wanted: KubernetesObject, { objects, deployment }: Installed): KubernetesObject {
+  const existing = objects.get(describe(wanted));
   if (existing === undefined) return wanted;
   const live = existing.metadata?.labels ?? {};
   const labels = { ...wanted.metadata?.labels, ...pickKept("labels", wanted, existing) };
   const annotations = withoutMark({ ...wanted.metadata?.annotations, ...pickKept("annotations", wanted, existing) });
-  if (hasMark(existing) || !Object.keys(live).some((key) => key.startsWith(POD_SECURITY))) {
+  if (
+    hasMark(existing) ||
+    hasGeneratedLevel(existing, deployment) ||
+    !Object.keys(live).some((key) => key.startsWith(POD_SECURITY))
+  ) {
     const levels = Object.entries(wanted.metadata?.labels ?? {}).filter(([key]) => key.startsWith(POD_SECURITY));
     const metadata = { ...wanted.metadata, labels: { ...labels, ...Object.fromEntries(levels) }, annotations };
     return addMark({ ...wanted, metadata });
@@ -27,6 +34,15 @@ export function mergeNamespace(wanted: KubernetesObject, existing: KubernetesObj
     refuse([`${describe(existing)} has its own Pod Security level. To allow deployment.hostNetwork, run ${command}`]);
   }
   return { ...wanted, metadata: { ...wanted.metadata, labels, annotations } };
+}
+
+/** Returns whether kubectl has applied the level that the manifests of its Deployment had, so a takeover includes it. */
+function hasGeneratedLevel({ metadata }: KubernetesObject, deployment: KubernetesObject | undefined): boolean {
+  if (deployment === undefined || hasMark(deployment)) return false;
+  return (
+    metadata?.labels?.[ENFORCE] ===
+    getPodSecurityLevel({ hostNetwork: getTemplate(deployment).spec?.hostNetwork === true })
+  );
 }
 
 /** Returns the entries that an apply would overwrite, or remove because kubectl has applied them. */

@@ -1,10 +1,10 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { webhookConfigurations } from "@gatewright/kubernetes";
-import { findForbidden } from "../access-review.ts";
-import { describe } from "../own-objects.ts";
-import type { Installed } from "./installed.ts";
-import type { Release } from "./release.ts";
-import type { Run } from "./run.ts";
+import { findForbidden } from "../../access-review.ts";
+import { describe } from "../../own-objects.ts";
+import type { Installed } from "../installed.ts";
+import type { Release } from "../release.ts";
+import type { Run } from "../run.ts";
 
 type Access = readonly [verb: string, object: KubernetesObject];
 

@@ -1,9 +1,9 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
-import { describe, findOtherNamespace, findTool, type Server, selectOwn } from "../own-objects.ts";
-import type { Installed } from "./installed.ts";
-import { FIELD_MANAGER } from "./mark.ts";
-import type { Run } from "./run.ts";
+import { describe, findOtherNamespace, findTool, type Server, selectOwn } from "../../own-objects.ts";
+import type { Installed } from "../installed.ts";
+import { FIELD_MANAGER } from "../mark.ts";
+import type { Run } from "../run.ts";
 
 /** Returns why applying the release would change what isn't ours. No option waives these. */
 export function findConflicts(run: Run, { objects, deployment, hasNamespace }: Installed): string[] {

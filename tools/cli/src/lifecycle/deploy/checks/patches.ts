@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesObject } from "@gatewright/core";
-import { describe } from "../own-objects.ts";
-import type { Change } from "./apply.ts";
-import type { Installed } from "./installed.ts";
-import { FIELD_MANAGER, hasMark, listAppliers, wasApplied } from "./mark.ts";
+import { describe } from "../../own-objects.ts";
+import type { Change } from "../apply.ts";
+import type { Installed } from "../installed.ts";
+import { FIELD_MANAGER, hasMark, listAppliers, wasApplied } from "../mark.ts";
 
 /** Returns whether the changes could undo what somebody has applied with kubectl, which needs `--take-over`. */
 export function mayDropPatches(

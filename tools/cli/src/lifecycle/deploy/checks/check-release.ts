@@ -1,16 +1,16 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { withProgress } from "../../terminal/progress.ts";
-import { describe, findTool } from "../own-objects.ts";
-import { listPods } from "../wait-for-pods.ts";
-import { applyObject, type Change, previewChanges } from "./apply.ts";
+import { withProgress } from "../../../terminal/progress.ts";
+import { describe, findTool } from "../../own-objects.ts";
+import { listPods } from "../../wait-for-pods.ts";
+import { applyObject, type Change, previewChanges } from "../apply.ts";
+import type { Installed } from "../installed.ts";
+import { listObsolete, withoutMounted } from "../obsolete.ts";
+import { type Run, refuse, say } from "../run.ts";
 import { assertValidWebhooks, findLosses } from "./check-webhooks.ts";
 import { findConflicts } from "./conflicts.ts";
-import type { Installed } from "./installed.ts";
 import { mergeNamespace } from "./namespace.ts";
-import { listObsolete, withoutMounted } from "./obsolete.ts";
 import { mayDropPatches } from "./patches.ts";
 import { findMissingPermissions } from "./permissions.ts";
-import { type Run, refuse, say } from "./run.ts";
 
 export interface Changes {
   readonly manifests: readonly Change[];
@@ -79,7 +79,7 @@ function withoutManaged({ objects }: Installed, changes: readonly Change[]): Cha
 async function previewManifests(run: Run, installed: Installed): Promise<Change[]> {
   const { server } = run.release;
   const objects = run.release.objects.map((object) =>
-    object.kind === "Namespace" ? mergeNamespace(object, installed.objects.get(describe(object))) : object,
+    object.kind === "Namespace" ? mergeNamespace(object, installed) : object,
   );
   const changes = await previewChanges(run, installed, objects);
   const namespace = changes.find(({ object, action }) => object.kind === "Namespace" && action === "create");
