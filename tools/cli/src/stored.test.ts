@@ -15,7 +15,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useConfigurationFolder } from "../test/configuration-folder.ts";
 import { createTestTerminal } from "../test/test-terminal.ts";
-import { FIELD_MANAGER, hasMark } from "./lifecycle/deploy/mark.ts";
+import { FIELD_MANAGER, hasMark, listMarkedWebhooks } from "./lifecycle/deploy/mark.ts";
 import { runGatewright } from "./run-gatewright.ts";
 import { checkDifferences } from "./status/check-differences.ts";
 import { checkRegistration } from "./status/check-registration.ts";
@@ -160,5 +160,10 @@ describe("the mark of gatewright deploy in format 3", () => {
     const applied = readStoredObjects("format-1/installation.json").find(({ kind }) => kind === "Deployment");
     expect([hasMark(deployed), hasMark(applied)]).to.deep.equal([true, false]);
     expect(listApplyManagers(deployed)).to.deep.equal([FIELD_MANAGER]);
+  });
+
+  it("names the server's webhooks", () => {
+    const [deployed] = readStoredObjects("format-3/deployed-webhooks.json");
+    expect([hasMark(deployed), listMarkedWebhooks(deployed)]).to.deep.equal([true, ["pods.example.com"]]);
   });
 });
