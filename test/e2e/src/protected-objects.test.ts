@@ -151,11 +151,16 @@ describe("protected-objects", () => {
         async () => (await bed.plane.request(`/api/v1/persistentvolumes/${name}`)).body.status.phase === phase,
         {
           what: `the phase ${phase}`,
+          // Two controllers take turns, and one of them only retries every 15 s.
+          timeoutMs: 120_000,
         },
       );
     const claim = { accessModes, resources: { requests: capacity }, volumeName: name };
     await create({ apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name }, spec: claim });
     await untilPhase("Bound");
+    // The volume is bound first, and deleting the claim would race with the rest of the binding.
+    const bound = await kubectl(`wait pvc/${name} --for jsonpath={.status.phase}=Bound --timeout 120s`);
+    expect(bound).to.include({ exitCode: 0 });
     expect(await kubectl(`delete pvc/${name} --wait=false`)).to.include({ exitCode: 0 });
     await untilPhase("Released");
   });
