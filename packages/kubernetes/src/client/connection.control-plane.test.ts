@@ -1,3 +1,4 @@
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { ClusterError } from "@gatewright/core";
 import { startTcpProxy } from "@gatewright/test-helpers";
 import { expect } from "chai";
@@ -31,6 +32,22 @@ describe("a connection to a real API server", () => {
     expect(error).to.be.instanceOf(ClusterError);
     return error as ClusterError;
   }
+
+  it("reuses its connections for deletions", async () => {
+    const cluster = await connectCluster({ kubeconfig: shared.plane.kubeconfig });
+    let connections = 0;
+    const count = () => void connections++;
+    subscribe("undici:client:connected", count);
+    try {
+      for (let round = 0; round < 20; round++) {
+        await rejection(cluster.delete(configMaps, "missing", { namespace: "default", uid: "1" }));
+      }
+    } finally {
+      unsubscribe("undici:client:connected", count);
+      await cluster.close();
+    }
+    expect(connections).to.be.within(1, 5);
+  });
 
   it("applies keys and strings as given, although the API server parses YAML", async () => {
     const cluster = await connectCluster({ kubeconfig: shared.plane.kubeconfig });

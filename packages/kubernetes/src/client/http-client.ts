@@ -62,6 +62,8 @@ export function createHttpClient(url: string, provider: CredentialProvider, pool
         ...(body !== undefined && { "content-type": contentType }),
       },
       ...(body !== undefined && { body }),
+      // Otherwise, undici closes the connection after a DELETE with a body, and each deletion needs a TLS handshake.
+      ...(method === "DELETE" && { reset: false }),
     });
   };
   const sendWithRetry = async (credentials: Credentials, request: ApiRequest, signal: AbortSignal) => {
