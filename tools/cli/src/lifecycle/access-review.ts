@@ -5,7 +5,7 @@ import { describe, getResource } from "./own-objects.ts";
 const MAX_NAMED = 5;
 
 /**
- * Asks the API server whether the user may do something, and returns a reason for each object that it refuses.
+ * Asks the API server whether the user may do something, and returns a reason for each forbidden object.
  *
  * @param objects - of one kind, in one namespace
  */

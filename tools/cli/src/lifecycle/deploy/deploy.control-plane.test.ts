@@ -135,7 +135,7 @@ describe("gatewright deploy, with a real API server", () => {
       expect([await exists("namespace/dry-system"), await exists("clusterrole/dry")]).to.deep.equal([false, false]);
     });
 
-    it("refuses webhooks that the API server rejects", async () => {
+    it("rejects webhooks that the API server rejects", async () => {
       const matchConditions = [{ name: "typo", expression: "requst.dryRun" }];
       const cwd = await named("typo", {}, { webhooks: { "a.example.com": { ...NO_LATEST, matchConditions } } });
       await expectFailure(deploy(cwd), /rejects the new webhooks: .*undeclared reference to 'requst'/);
@@ -153,7 +153,7 @@ describe("gatewright deploy, with a real API server", () => {
       await expectFailure(deploy(cwd), "servicemonitors: install its CRD first");
     });
 
-    it("refuses somebody else's objects, whatever the options", async () => {
+    it("rejects somebody else's objects, whatever the options", async () => {
       const cwd = await named("taken");
       await kubectl("create clusterrole taken --verb get --resource pods");
       await expectRefusal("taken", "ClusterRole taken is not Gatewright's", () =>
@@ -165,7 +165,7 @@ describe("gatewright deploy, with a real API server", () => {
       await expectRefusal("taken", "choose another registration.name", () => deploy(cwd, "--force", "--take-over"));
     });
 
-    it("refuses the name of an installation in another namespace, and a missing custom namespace", async () => {
+    it("rejects the name of an installation in another namespace, and a missing custom namespace", async () => {
       await expectApplied(await named("twice"));
       await expectFailure(deploy(await named("custom", { namespace: "custom" })), "kubectl create namespace custom");
       await kubectl("create namespace custom");
@@ -185,7 +185,7 @@ describe("gatewright deploy, with a real API server", () => {
       expect((await expectApplied(cwd)).err).to.not.include("the Pods need");
     });
 
-    it("refuses a Deployment of Helm, Argo CD or Flux, whatever the options", async () => {
+    it("rejects a Deployment of Helm, Argo CD or Flux, whatever the options", async () => {
       const cwd = await named("tool");
       await expectApplied(cwd);
       await waitForController("tool");
@@ -278,7 +278,7 @@ describe("gatewright deploy, with a real API server", () => {
       expect((await read("applied")).labels[enforce]).to.equal("restricted");
     });
 
-    it("refuses to change any object that a tool marks, and doesn't write one that is up to date", async () => {
+    it("changes no object that a tool marks, and doesn't write one that is up to date", async () => {
       const cwd = await named("marked");
       await expectApplied(cwd);
       const policy = "networkpolicy/marked --namespace marked-system";

@@ -8,7 +8,7 @@ import type { Run } from "./run.ts";
 
 /** What the cluster had when a run began. */
 export interface Installed {
-  /** The objects that have the names of the release's, whoever owns them, by `describe`. */
+  /** The objects that have the names of the release's, regardless of their owner, by `describe`. */
   readonly objects: ReadonlyMap<string, KubernetesObject>;
   readonly deployment: KubernetesObject | undefined;
   readonly hasNamespace: boolean;

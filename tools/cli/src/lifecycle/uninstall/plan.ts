@@ -10,7 +10,7 @@ export interface UninstallPlan {
   readonly configurations: readonly KubernetesObject[];
   /** The Deployment with the server's name, which is also in `workload` if it's ours. */
   readonly deployment: KubernetesObject | undefined;
-  /** The ServiceAccount with the server's name, whoever owns it. */
+  /** The ServiceAccount with the server's name, regardless of its owner. */
   readonly serviceAccount: KubernetesObject | undefined;
   /** The objects of the manifests, except the Namespace, roles and bindings. */
   readonly workload: readonly KubernetesObject[];

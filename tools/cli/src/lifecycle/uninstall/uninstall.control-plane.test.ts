@@ -203,7 +203,7 @@ describe("gatewright uninstall, with a real API server", () => {
     expect(await cluster.snapshot()).to.include.keys("Role host-system/approval", "Lease host-system/gatewright-sync");
   });
 
-  it("refuses while a tool marks the Deployment, even with --force, and then deletes what the tool left", async () => {
+  it("fails while a tool marks the Deployment, even with --force, and then deletes what the tool left", async () => {
     const original = await cluster.snapshot();
     const file = await cluster.install({ name: "tool" });
     const annotations = { "argocd.argoproj.io/tracking-id": "tool" };
@@ -238,7 +238,7 @@ describe("gatewright uninstall, with a real API server", () => {
     expect(await expectSuccess("-c", file)).to.include("delete  Secret renamed/olds-tls");
   });
 
-  it("keeps single objects that a tool manages, in a second run too, and refuses if they're webhooks", async () => {
+  it("keeps single objects that a tool manages, in a second run too, and fails if they're webhooks", async () => {
     const original = await cluster.snapshot();
     const file = await cluster.install({ name: "part" });
     const labels = { "kustomize.toolkit.fluxcd.io/name": "security" };
@@ -266,7 +266,7 @@ describe("gatewright uninstall, with a real API server", () => {
     expect(await cluster.diff(original)).to.deep.equal(["Namespace flux-system"]);
   });
 
-  it("refuses while Helm manages the ServiceAccount, and then deletes what Helm left", async () => {
+  it("fails while Helm manages the ServiceAccount, and then deletes what Helm left", async () => {
     await cluster.put("Namespace", "chart-system");
     const original = await cluster.snapshot();
     const labels = { ...objectLabels({ name: "chart" }), "app.kubernetes.io/managed-by": "Helm" };
@@ -373,7 +373,7 @@ describe("gatewright uninstall, with a real API server", () => {
     expect((await connection.get(CRDS, crd.metadata.name))?.["spec"]).to.deep.equal(spec);
   });
 
-  it("refuses while tenants could change their Namespaces, and names the role to delete", async () => {
+  it("fails while tenants could change their Namespaces, and names the role to delete", async () => {
     const file = await cluster.install({ name: "tenancy", plugin: TENANCY });
     await allowNamespaceChanges();
     await expectRefusal(/ClusterRole admin.*first delete ClusterRole own-namespace.*--force/s, "-c", file);
