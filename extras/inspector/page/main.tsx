@@ -1,13 +1,13 @@
 import { render } from "preact";
 import { useEffect, useMemo, useReducer, useRef, useState } from "preact/hooks";
-import type { InspectorState } from "../src/api.ts";
-import type { RecordedReview } from "../src/recorded-review.ts";
-import { type ConnectionStatus, followEvents, saveToken } from "./connection.ts";
-import { ExplainObject } from "./explain.tsx";
-import { applyEvents, emptyModel } from "./model.ts";
-import { findRequestDenials } from "./request-denials.ts";
-import { ReviewDetails } from "./review-details.tsx";
-import { ReviewList } from "./review-list.tsx";
+import type { InspectorState } from "../src/protocol/api.ts";
+import type { RecordedReview } from "../src/protocol/recorded-review.ts";
+import { ExplainObject } from "./details/explain.tsx";
+import { ReviewDetails } from "./details/review-details.tsx";
+import { ReviewList } from "./list/review-list.tsx";
+import { type ConnectionStatus, followEvents, saveToken } from "./state/connection.ts";
+import { applyEvents, emptyModel } from "./state/model.ts";
+import { findRequestDenials } from "./state/request-denials.ts";
 
 /** The part of the page that the user is in. A narrow screen shows only this part. */
 type View = "list" | "details" | "explain";

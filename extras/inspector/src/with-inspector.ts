@@ -1,9 +1,9 @@
 import type { ServerOptions } from "@gatewright/core";
-import { recordReviews } from "./record-reviews.ts";
-import type { RecordedReview } from "./recorded-review.ts";
-import { ReviewStore } from "./review-store.ts";
-import { DEFAULT_PORT, type Inspector, startInspector } from "./start-inspector.ts";
-import { toReviewId } from "./to-recorded-review.ts";
+import type { RecordedReview } from "./protocol/recorded-review.ts";
+import { recordReviews } from "./recording/record-reviews.ts";
+import { toReviewId } from "./recording/to-recorded-review.ts";
+import { ReviewStore } from "./server/review-store.ts";
+import { DEFAULT_PORT, type Inspector, startInspector } from "./server/start-inspector.ts";
 
 /**
  * Wraps server options so that the server records its reviews and serves them on 127.0.0.1. When the server runs in a
@@ -35,7 +35,7 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
         getState: () => ({ plugins }),
         async explain(request) {
           // The simulator is large, and most servers never need it.
-          const { explainLocally } = await import("./explain-locally.ts");
+          const { explainLocally } = await import("./server/explain-locally.ts");
           return explainLocally(endpoints, options.cluster, request);
         },
         async replay(path, request) {

@@ -1,4 +1,4 @@
-import type { RecordedReview } from "../src/recorded-review.ts";
+import type { RecordedReview } from "../src/protocol/recorded-review.ts";
 
 const containers = [
   {
