@@ -1,21 +1,17 @@
-import { randomUUID, timingSafeEqual } from "node:crypto";
+import { timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
-import type { AdmissionRequest } from "@gatewright/core";
-import type { WebhookMatch } from "@gatewright/simulator";
 import { Router } from "@koa/router";
 import Koa from "koa";
-import readBody from "raw-body";
-import type { InspectorEvent, InspectorState, ReplayRequest, ReplayResult, ReviewRequest } from "../protocol/api.ts";
-import type { RecordedReview } from "../protocol/recorded-review.ts";
+import type { InspectorEvent, InspectorState } from "../protocol/api.ts";
 import { EventStreams } from "./event-streams.ts";
+import { createRequestRouter, type RequestBackend } from "./request-routes.ts";
 import type { ReviewStore } from "./review-store.ts";
 
 /** Options of `startInspector`: the recorded reviews, and functions that review and explain requests. @internal */
-export interface InspectorOptions {
-  readonly store: ReviewStore;
+export interface InspectorOptions extends RequestBackend {
   /** Port on 127.0.0.1. 0 selects a free port. @default 8400 */
   readonly port?: number | undefined;
   /**
@@ -23,14 +19,6 @@ export interface InspectorOptions {
    */
   readonly token?: string | undefined;
   getState(): Omit<InspectorState, "startedAt">;
-  /**
-   * Reviews a request as a dry run, and returns its recorded review.
-   *
-   * @param before - the recorded review whose request was changed
-   */
-  replay(path: string, request: AdmissionRequest, before?: RecordedReview): Promise<RecordedReview>;
-  /** Says which webhooks the API server would call for a request. */
-  explain(request: AdmissionRequest): Promise<readonly WebhookMatch[]>;
 }
 
 /** The HTTP server of the page. @internal */
@@ -50,9 +38,6 @@ const MAX_PAGES = 20;
 
 /** Must stay well below `IDLE_TIMEOUT_MS` in page/state/connection.ts, after which the page reconnects. */
 const HEARTBEAT_MS = 15_000;
-
-/** Maximum size of a request body. Recorded reviews are smaller. */
-const MAX_BODY_BYTES = 4 * 2 ** 20;
 
 /** A `Host` header with a loopback name and an optional port. */
 const LOOPBACK_HOST = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/;
@@ -89,7 +74,8 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   app.use(createFileRouter(pageFiles).routes());
   app.use(requireToken(token));
   app.use(exposeErrors);
-  app.use(createApiRouter(options, streams, createStateEvent).routes());
+  app.use(createEventRouter(store, streams, createStateEvent).routes());
+  app.use(createRequestRouter(options).routes());
   const handle = app.callback();
   const server = createServer((request, response) => void handle(request, response));
   server.listen(port, "127.0.0.1");
@@ -115,12 +101,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   };
 }
 
-function createApiRouter(
-  options: InspectorOptions,
-  streams: EventStreams,
-  createStateEvent: () => InspectorEvent,
-): Router {
-  const { store } = options;
+function createEventRouter(store: ReviewStore, streams: EventStreams, createStateEvent: () => InspectorEvent): Router {
   const api = new Router({ prefix: "/api" });
   api.get("/events", (ctx) => {
     if (streams.size >= MAX_PAGES) {
@@ -132,21 +113,6 @@ function createApiRouter(
     for (const review of store.list()) streams.send(stream, { type: "review", review });
     ctx.type = "application/x-ndjson";
     ctx.body = stream;
-  });
-  const reviewAsDryRun = ({ path, request }: ReviewRequest, before?: RecordedReview) =>
-    options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, before);
-  api.post("/replay", async (ctx) => {
-    const { id, request } = await readJson<ReplayRequest>(ctx);
-    const before = store.get(id);
-    if (before === undefined) return ctx.throw(404, "this review is no longer recorded");
-    const after = await reviewAsDryRun({ path: before.path, request }, before);
-    ctx.body = { before, after } satisfies ReplayResult;
-  });
-  api.post("/review", async (ctx) => {
-    ctx.body = await reviewAsDryRun(await readJson<ReviewRequest>(ctx));
-  });
-  api.post("/explain", async (ctx) => {
-    ctx.body = await options.explain(await readJson<AdmissionRequest>(ctx));
   });
   return api;
 }
@@ -192,22 +158,6 @@ function exposeErrors(_ctx: Koa.Context, next: Koa.Next): Promise<void> {
   return next().catch((error: Error) => {
     throw "status" in error ? error : Object.assign(error, { status: 502, expose: true });
   });
-}
-
-/** Reads the JSON text of a request. Responds with 413 if it is too large, and 400 if it is not a JSON object. */
-async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
-  const text = await readBody(ctx.req, {
-    limit: MAX_BODY_BYTES,
-    encoding: "utf8",
-    length: ctx.request.length ?? null,
-  });
-  try {
-    const body: unknown = JSON.parse(text);
-    if (typeof body === "object" && body !== null) return body as Body;
-  } catch {
-    // Invalid JSON gets the same response as a value that is not an object.
-  }
-  return ctx.throw(400, "the body must be a JSON object");
 }
 
 function isAuthorized(authorization: string, token: string | undefined): boolean {

@@ -1,0 +1,63 @@
+import { randomUUID } from "node:crypto";
+import type { AdmissionRequest } from "@gatewright/core";
+import type { WebhookMatch } from "@gatewright/simulator";
+import { Router } from "@koa/router";
+import type Koa from "koa";
+import readBody from "raw-body";
+import type { ReplayRequest, ReplayResult, ReviewRequest } from "../protocol/api.ts";
+import type { RecordedReview } from "../protocol/recorded-review.ts";
+import type { ReviewStore } from "./review-store.ts";
+
+/** The recorded reviews, and the functions that review and explain the page's requests. @internal */
+export interface RequestBackend {
+  readonly store: ReviewStore;
+  /**
+   * Reviews a request as a dry run, and returns its recorded review.
+   *
+   * @param before - the recorded review whose request was changed
+   */
+  replay(path: string, request: AdmissionRequest, before?: RecordedReview): Promise<RecordedReview>;
+  /** Says which webhooks the API server would call for a request. */
+  explain(request: AdmissionRequest): Promise<readonly WebhookMatch[]>;
+}
+
+/** Maximum size of a request body. Recorded reviews are smaller. */
+const MAX_BODY_BYTES = 4 * 2 ** 20;
+
+/** Creates the routes that replay and explain requests. */
+export function createRequestRouter(options: RequestBackend): Router {
+  const { store } = options;
+  const api = new Router({ prefix: "/api" });
+  const reviewAsDryRun = ({ path, request }: ReviewRequest, before?: RecordedReview) =>
+    options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, before);
+  api.post("/replay", async (ctx) => {
+    const { id, request } = await readJson<ReplayRequest>(ctx);
+    const before = store.get(id);
+    if (before === undefined) return ctx.throw(404, "this review is no longer recorded");
+    const after = await reviewAsDryRun({ path: before.path, request }, before);
+    ctx.body = { before, after } satisfies ReplayResult;
+  });
+  api.post("/review", async (ctx) => {
+    ctx.body = await reviewAsDryRun(await readJson<ReviewRequest>(ctx));
+  });
+  api.post("/explain", async (ctx) => {
+    ctx.body = await options.explain(await readJson<AdmissionRequest>(ctx));
+  });
+  return api;
+}
+
+/** Reads the JSON text of a request. Responds with 413 if it is too large, and 400 if it is not a JSON object. */
+async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
+  const text = await readBody(ctx.req, {
+    limit: MAX_BODY_BYTES,
+    encoding: "utf8",
+    length: ctx.request.length ?? null,
+  });
+  try {
+    const body: unknown = JSON.parse(text);
+    if (typeof body === "object" && body !== null) return body as Body;
+  } catch {
+    // Invalid JSON gets the same response as a value that is not an object.
+  }
+  return ctx.throw(400, "the body must be a JSON object");
+}
