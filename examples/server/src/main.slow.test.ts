@@ -49,6 +49,23 @@ describe("the example server", () => {
     expect(greeting).to.include('"runAsUser":1234').and.not.include("tenancy");
   });
 
+  it("serves the inspector at the same URL after a restart, or at another if that port is in use", async () => {
+    // This port is below the range from which the system picks free ones for other tests.
+    const port = 19_480;
+    const startAndStop = async () => {
+      const { greeting, end } = await folder.start(["--no-cluster"], { PORT: `${port}` });
+      const [, url = ""] = /each review: (\S+)/.exec(greeting) ?? [];
+      expect(await (await fetch(url)).text()).to.include("Gatewright inspector");
+      await end("SIGINT");
+      return url;
+    };
+    const url = `http://127.0.0.1:${port + 1}`;
+    expect([await startAndStop(), await startAndStop()]).to.deep.equal([url, url]);
+    await using portHolder = createServer().listen(port + 1, "127.0.0.1");
+    await once(portHolder, "listening");
+    expect(await startAndStop()).not.to.equal(url);
+  });
+
   it("reports in one line that its port is in use, and how to choose another port", async () => {
     const portHolder = createServer().listen(0, "127.0.0.1");
     await once(portHolder, "listening");

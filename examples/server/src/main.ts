@@ -4,7 +4,7 @@ import { startDemo } from "./demo/demo.ts";
 import { getServerOptions } from "./demo/server-options.ts";
 
 const demo = await startDemo();
-const { options, getInspectorUrl } = getServerOptions(demo);
+const { options, getInspectorUrl } = await getServerOptions(demo);
 const server = await serve(options);
 // `serve` has reported why it couldn't start, and has set the exit code.
 if (server === undefined) process.exit();

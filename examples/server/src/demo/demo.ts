@@ -1,6 +1,4 @@
-import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import type { Server } from "@gatewright/core";
 import { shellQuote } from "@gatewright/core/diagnostics";
@@ -16,6 +14,7 @@ import { type Arguments, parseArguments } from "./arguments.ts";
 import { startEtcdPods } from "./etcd-pods.ts";
 import { prepareLeaseNamespace } from "./lease-namespace.ts";
 import { MISSING_CONTROLLERS_NOTICE, standInForControllers } from "./missing-controllers.ts";
+import { assertPortIsFree } from "./ports.ts";
 import { sendSamples } from "./samples.ts";
 import { formatPath } from "./shell.ts";
 import { takeTour } from "./tour.ts";
@@ -54,20 +53,6 @@ export async function startDemo(): Promise<Demo> {
     });
   } catch (error) {
     return exitWithError(error);
-  }
-}
-
-/** Fails before the control plane is started, and with advice that fits `npm start`. */
-async function assertPortIsFree(port: number): Promise<void> {
-  try {
-    const probe = createServer().listen(port, "127.0.0.1");
-    await once(probe, "listening");
-    await once(probe.close(), "close");
-  } catch (cause) {
-    // Leave other errors to the server, which may listen on another address.
-    if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") return;
-    const advice = "stop the process that is using it, or use another port: PORT=9443 npm start";
-    throw new Error(`cannot listen: ${(cause as Error).message}; ${advice}`, { cause });
   }
 }
 

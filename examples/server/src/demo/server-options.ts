@@ -3,6 +3,7 @@ import { withInspector } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/server";
 import { defineWebhooks } from "../webhooks.ts";
 import type { Demo } from "./demo.ts";
+import { findInspectorPort } from "./ports.ts";
 
 const quotaRules = [
   { match: { names: ["team-*"] }, quota: { configmaps: 1, pods: 10 } },
@@ -17,7 +18,7 @@ interface DemoOptions {
 }
 
 /** Combines the example's webhooks with settings that only suit a laptop. */
-export function getServerOptions(demo: Demo): DemoOptions {
+export async function getServerOptions(demo: Demo): Promise<DemoOptions> {
   const webhooks = defineWebhooks({ quotaRules, etcd: demo.etcd });
   const options: ServerOptions = {
     // Only run-as-nonroot works without a cluster.
@@ -34,12 +35,12 @@ export function getServerOptions(demo: Demo): DemoOptions {
   // Keep the plugins' own objects beside the Leases, instead of in the namespace of the user's context.
   if (cluster) options.cluster = async () => ({ ...(await connectCluster(cluster)), ...leaderElection });
   if (leaderElection) options.leaderElection = leaderElection;
-  return addInspector(options);
+  return addInspector(options, await findInspectorPort(demo.port));
 }
 
-/** Adds an inspector on port 0, and reads its port from the line that it logs at startup. */
-function addInspector(serverOptions: ServerOptions): DemoOptions {
-  const options = withInspector(serverOptions, 0);
+/** Adds an inspector. Its port can be 0, so read the actual one from the line that it logs at startup. */
+function addInspector(serverOptions: ServerOptions, port: number): DemoOptions {
+  const options = withInspector(serverOptions, port);
   const { onStart } = options;
   let inspectorPort: unknown;
   const info = (fields: object | string) => {
