@@ -17,11 +17,15 @@ import { DEFAULT_PORT, type Inspector, startInspector } from "./server/start-ins
 export function withInspector<Options extends ServerOptions>(options: Options, port = DEFAULT_PORT): Options {
   const store = new ReviewStore();
   const pendingReplays = new Map<string, (review: RecordedReview) => void>();
-  const recordingOptions = recordReviews(options, (review) => {
+  const record = (review: RecordedReview): void => {
     // A replay is returned to its caller instead of being stored.
     const onReplayed = pendingReplays.get(review.id);
     if (onReplayed === undefined) store.add(review);
     else onReplayed(review);
+  };
+  const recordingOptions = recordReviews(options, record, {
+    isExempt: (id) => pendingReplays.has(id),
+    onSkipped: () => store.countOmitted({ skipped: 1 }),
   });
   const onStart: ServerOptions["onStart"] = async (started) => {
     const { endpoints, log } = started;
@@ -44,8 +48,7 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
           pendingReplays.set(id, (review) => (replayed = review));
           await started.review(path, request).finally(() => pendingReplays.delete(id));
           if (replayed !== undefined) return replayed;
-          // The recorder skips reviews while its CPU budget is exhausted.
-          throw new Error("the server is too busy to record reviews: try again in a few seconds");
+          throw new Error("the server reviewed the request, but failed to record the result");
         },
       });
       log.info({ inspectorPort: inspector.port }, "the inspector is listening on 127.0.0.1");

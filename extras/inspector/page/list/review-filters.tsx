@@ -5,6 +5,8 @@ import type { Filter } from "../state/model.ts";
 
 type Result = RecordedReview["result"];
 
+const RESULTS: readonly Result[] = ["denied", "error", "changed", "allowed"];
+
 /** Elements in which `/` types a character instead of acting as a shortcut. */
 const TEXT_INPUT_SELECTOR = "input:not([type=radio]), [contenteditable]";
 
@@ -20,10 +22,9 @@ interface ResultFilterProps extends FilterProps {
 
 /** Shows a radio button for each result, with its number of reviews. */
 export function ResultFilter({ filter, onChange, counts, total }: ResultFilterProps) {
-  const results = Object.keys(resultNames) as Result[];
   const choices = [
     { result: "" as const, name: "All", count: total },
-    ...results.map((result) => ({ result, name: resultNames[result], count: counts[result] })),
+    ...RESULTS.map((result) => ({ result, name: resultNames[result], count: counts[result] })),
   ];
   return (
     <fieldset class="results">

@@ -2,9 +2,11 @@ import { formatDuration, formatTimeOfDay, ResultIcon } from "@gatewright/ui";
 import type { Ref } from "preact";
 import { memo } from "preact/compat";
 import { useMemo, useState } from "preact/hooks";
+import { listChangingPlugins } from "../../src/protocol/changing-plugins.ts";
 import type { RecordedReview } from "../../src/protocol/recorded-review.ts";
 import { describeObject, type Filter, filterReviews, type Model, noFilter } from "../state/model.ts";
 import { ActivityChart } from "./activity-chart.tsx";
+import { ListNotices } from "./list-notices.tsx";
 import { ResultFilter, SearchFilters } from "./review-filters.tsx";
 
 /** How many characters of its first finding a row shows. */
@@ -23,6 +25,8 @@ const Row = memo(function Row(props: {
   const { review, requestDenial, isSelected } = props;
   const { phase, webhook, request, findings } = review;
   const [finding] = findings;
+  const changingPlugins = listChangingPlugins(review);
+  const isAdmitted = review.result === "allowed" || review.result === "changed";
   return (
     <li id={toRowId(review.id)} role="option" aria-selected={isSelected}>
       <ResultIcon result={review.result} />
@@ -35,6 +39,8 @@ const Row = memo(function Row(props: {
       </span>
       <span class="duration">{formatDuration(review.milliseconds)}</span>
       {finding && <span class="why">{`${finding.plugin}: ${finding.message.slice(0, MAX_PREVIEW_LENGTH)}`}</span>}
+      {changingPlugins.length > 0 && <span class="why">Changed by {changingPlugins.join(", ")}</span>}
+      {isAdmitted && !requestDenial && <span class="why">This webhook's verdict, not the API server's</span>}
       {requestDenial && <span class="why request-denial">{requestDenial}</span>}
     </li>
   );
@@ -136,6 +142,7 @@ export function ReviewList(props: ReviewListProps) {
           </button>
         </p>
       )}
+      <ListNotices model={model} />
     </section>
   );
 }

@@ -6,7 +6,7 @@ import { applyEvents, type ConnectionEvent, emptyModel } from "./model.ts";
 const connected = { type: "connected" } as const;
 const stateEvent = (startedAt: string): ConnectionEvent => ({
   type: "state",
-  state: { startedAt, plugins: [] },
+  state: { startedAt, plugins: [], omitted: { skipped: 0, evicted: 0 } },
 });
 const reviewEvent = (id: string): ConnectionEvent => ({ type: "review", review: deniedPod({ id }) });
 const countDenials = ({ minutes }: typeof emptyModel) =>
@@ -35,5 +35,6 @@ describe("applyEvents(model, events)", () => {
     const second = applyEvents(first, [connected, stateEvent("2"), reviewEvent("a")]);
     expect([...second.reviews.keys()]).to.deep.equal(["a"]);
     expect(countDenials(second)).to.equal(1);
+    expect([first.hasRestarted, second.hasRestarted]).to.deep.equal([false, true]);
   });
 });

@@ -1,4 +1,5 @@
 import type { InspectorEvent, InspectorState } from "../../src/protocol/api.ts";
+import { listChangingPlugins } from "../../src/protocol/changing-plugins.ts";
 import type { RecordedReview } from "../../src/protocol/recorded-review.ts";
 
 /** An event of the server, or `connected`, which comes before the events of each new connection. */
@@ -12,6 +13,8 @@ export interface Count {
 /** The reviews that the page shows. */
 export interface Model {
   readonly server?: InspectorState;
+  /** Whether the server has restarted since the page was opened. */
+  readonly hasRestarted: boolean;
   /** The recorded reviews by id, oldest first. */
   readonly reviews: ReadonlyMap<string, RecordedReview>;
   /** The number of reviews in each minute since 1970. Also counts reviews that are no longer recorded. */
@@ -23,11 +26,11 @@ export interface Model {
 /** Returns the key in `Model.minutes` for a time. */
 export const toEpochMinute = (epochMs: number) => Math.floor(epochMs / 60_000);
 
-export const emptyModel: Model = { reviews: new Map(), minutes: new Map(), countedIds: new Set() };
+export const emptyModel: Model = { hasRestarted: false, reviews: new Map(), minutes: new Map(), countedIds: new Set() };
 
 /** Returns the model after a batch of events. Doesn't change `model`. */
 export function applyEvents(model: Model, events: readonly ConnectionEvent[]): Model {
-  let { server, countedIds } = model;
+  let { server, hasRestarted, countedIds } = model;
   let reviews = new Map(model.reviews);
   let minutes = new Map(model.minutes);
   for (const event of events) {
@@ -36,8 +39,8 @@ export function applyEvents(model: Model, events: readonly ConnectionEvent[]): M
       countedIds = new Set(reviews.keys());
       reviews = new Map();
     } else if (event.type === "state") {
-      const hasRestarted = server !== undefined && server.startedAt !== event.state.startedAt;
-      if (hasRestarted) {
+      if (server !== undefined && server.startedAt !== event.state.startedAt) {
+        hasRestarted = true;
         countedIds = new Set();
         reviews = new Map();
         minutes = new Map();
@@ -51,7 +54,7 @@ export function applyEvents(model: Model, events: readonly ConnectionEvent[]): M
       reviews.set(review.id, review);
     }
   }
-  return { ...(server && { server }), reviews, minutes, countedIds };
+  return { ...(server && { server }), hasRestarted, reviews, minutes, countedIds };
 }
 
 function countReview(minutes: Map<number, Count>, { time, result }: RecordedReview): void {
@@ -84,6 +87,8 @@ function matchesIgnoringResult(review: RecordedReview, filter: Filter): boolean 
     describeObject(request),
     request.userInfo.username,
     ...findings.flatMap(({ plugin, message, field }) => [plugin, message, field]),
+    ...listChangingPlugins(review),
+    ...review.patch.map((change) => change.path),
   ]
     .join(" ")
     .toLowerCase();

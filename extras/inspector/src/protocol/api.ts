@@ -29,6 +29,15 @@ export interface InspectorState {
   readonly loadError?: string;
   /** The plugin that is taking a long time to load. Only set by `gatewright dev`. */
   readonly loading?: string;
+  readonly omitted: OmittedReviews;
+}
+
+/** How many reviews since startup are missing from the list, by reason. @internal */
+export interface OmittedReviews {
+  /** Allowed reviews that weren't recorded, because recording had used up its share of the CPU. */
+  readonly skipped: number;
+  /** Reviews that were recorded, and then had to make room for newer ones. */
+  readonly evicted: number;
 }
 
 /** An edited copy of a recorded request, to be reviewed again. */

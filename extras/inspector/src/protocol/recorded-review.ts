@@ -30,7 +30,11 @@ export interface RecordedReview {
   readonly replica?: string;
   /** Set if the review was too large. The objects then have only their names. */
   readonly isShortened?: true;
+  readonly shortenedFor?: ShorteningReason;
 }
+
+/** The review was too large, was too complex to redact, or came when the CPU budget was used up. @internal */
+export type ShorteningReason = "size" | "complexity" | "load";
 
 /** A denial, warning or error of a plugin, or a change that a plugin without enforcement would have made. @internal */
 export interface RecordedFinding {
@@ -61,7 +65,7 @@ export interface RecordedPlugin {
   readonly isPodTemplate?: true;
   /** Set if this call was to the plugin's mutator, which prepares that Pod for the validators. */
   readonly isTemplateMutator?: true;
-  /** The plugin's own changes, without secrets. Not set if the plugin changed nothing. */
+  /** The plugin's own changes, without secrets. Not set if it changed nothing, and empty in a shortened review. */
   readonly patch?: readonly RecordedChange[];
   /** The plugin's audit annotations, by its own keys. */
   readonly auditAnnotations?: Readonly<Record<string, string>>;

@@ -6,13 +6,19 @@ const BUSY_SHARE = 0.002;
 /** The most CPU time that can be saved up. */
 const BURST_MS = 250;
 
-/** A token bucket that limits the CPU time spent on recording, so that a busy server skips most reviews. */
+/** A review counts as `denied` if a plugin has denied the request or has failed. */
+export type Verdict = "allowed" | "denied";
+
+/**
+ * Limits the CPU time spent on recording, so that a busy server skips most reviews. Each verdict has its own token
+ * bucket, so a burst of allowed requests leaves time for the denials among them.
+ */
 export class CpuBudget {
-  #remainingMs = BURST_MS;
+  readonly #remainingMs: Record<Verdict, number> = { allowed: BURST_MS, denied: BURST_MS };
   #lastUtilization = performance.eventLoopUtilization();
 
-  get isExhausted(): boolean {
-    return this.#remainingMs <= 0;
+  hasTimeFor(verdict: Verdict): boolean {
+    return this.#remainingMs[verdict] > 0;
   }
 
   /** Credits the time that has passed since the last refill. */
@@ -20,20 +26,24 @@ export class CpuBudget {
     const now = performance.eventLoopUtilization();
     const idleCreditMs = (now.idle - this.#lastUtilization.idle) * IDLE_SHARE;
     const busyCreditMs = (now.active - this.#lastUtilization.active) * BUSY_SHARE;
-    this.#remainingMs = Math.min(BURST_MS, this.#remainingMs + idleCreditMs + busyCreditMs);
+    this.deduct("allowed", -idleCreditMs - busyCreditMs);
+    this.deduct("denied", -idleCreditMs - busyCreditMs);
     this.#lastUtilization = now;
   }
 
   /** Runs `work` and deducts its CPU time. Wall-clock time would include the time that other processes use. */
-  spend(work: () => void): void {
+  spend(verdict: Verdict, work: () => void): void {
     const usageBefore = process.cpuUsage();
     try {
       work();
     } finally {
       const { user, system } = process.cpuUsage(usageBefore);
-      const spentMs = (user + system) / 1_000;
-      // Cap the debt, so that recording resumes soon after one slow review.
-      this.#remainingMs = Math.max(this.#remainingMs - spentMs, -BURST_MS);
+      this.deduct(verdict, (user + system) / 1_000);
     }
+  }
+
+  deduct(verdict: Verdict, milliseconds: number): void {
+    // Cap the debt too, so that recording resumes soon after one slow review.
+    this.#remainingMs[verdict] = Math.min(BURST_MS, Math.max(-BURST_MS, this.#remainingMs[verdict] - milliseconds));
   }
 }

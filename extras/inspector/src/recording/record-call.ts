@@ -13,7 +13,7 @@ const WRITE_METHODS = new Set<unknown>(["create", "update", "apply", "delete"]);
 export function createRecordingContext(context: ReviewContext, call: PluginCall): ReviewContext {
   const observed: ReviewContext = {
     ...context,
-    log: createRecordingLogger(context.log, call.log),
+    log: createRecordingLogger(context.log, call),
     cluster: new Proxy(context.cluster, {
       get(target, key) {
         if (WRITE_METHODS.has(key)) call.testObstacle = "write";
@@ -41,15 +41,17 @@ export function createRecordingContext(context: ReviewContext, call: PluginCall)
   });
 }
 
-/** Wraps a logger so that it also appends every line to `lines`, regardless of the log level. */
-function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: object = {}): Logger {
+/** Wraps a logger so that it also appends every line to `call.log`, regardless of the log level. */
+function createRecordingLogger(log: Logger, call: PluginCall, bindings: object = {}): Logger {
   const createMethod =
     (level: RecordedLine["level"]): Logger["info"] =>
     (first: object | string, message?: string) => {
       const fields =
         typeof first === "string" ? bindings : { ...bindings, ...(isError(first) ? { err: first } : first) };
       const text = typeof first === "string" ? first : `${message}`;
-      lines.push({ level, message: text, fields: copyFields(fields) });
+      const startedAt = performance.now();
+      call.log.push({ level, message: text, fields: copyFields(fields) });
+      call.logCopyMs += performance.now() - startedAt;
       (log[level] as (...line: unknown[]) => void)(...(message === undefined ? [first] : [first, message]));
     };
   return {
@@ -57,7 +59,7 @@ function createRecordingLogger(log: Logger, lines: RecordedLine[], bindings: obj
     info: createMethod("info"),
     warn: createMethod("warn"),
     error: createMethod("error"),
-    child: (fields) => createRecordingLogger(log.child(fields), lines, { ...bindings, ...fields }),
+    child: (fields) => createRecordingLogger(log.child(fields), call, { ...bindings, ...fields }),
     isLevelEnabled: () => true,
   };
 }

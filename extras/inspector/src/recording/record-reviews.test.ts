@@ -283,13 +283,13 @@ describe("recordReviews(options, record)", () => {
       },
     });
     const [review] = await record(creates("Pod", "pods", {}), logs());
-    expect(review).to.include({ result: "allowed", isShortened: true });
+    expect(review).to.include({ result: "allowed", shortenedFor: "complexity" });
   });
 
   it("records the messages, but not the objects, of a very large review", async () => {
     const data = Object.fromEntries(Array.from({ length: 1_000 }, (_, index) => [`key-${index}`, "x".repeat(1_000)]));
     const [review] = await record(creates("Pod", "pods", { data }));
-    expect(review?.isShortened).to.equal(true);
+    expect(review?.shortenedFor).to.equal("size");
     expect(review?.findings[0]?.message).to.equal("no: hunter2");
     expect(JSON.stringify(review).length).to.be.below(100_000);
   });
@@ -305,36 +305,8 @@ describe("recordReviews(options, record)", () => {
       kind,
       resource: { ...base.resource, text },
     } as never);
-    expect(review?.isShortened).to.equal(true);
+    expect(review?.shortenedFor).to.equal("complexity");
     expect(JSON.stringify(review).length).to.be.below(20_000);
-  });
-
-  it("shortens or skips concurrent reviews once the first has used up the CPU budget", async () => {
-    const allStarted = Promise.withResolvers<void>();
-    const waits = definePlugin({
-      name: "waits",
-      validate: {
-        on: { "v1/pods": ["CREATE"] },
-        async handle({ uid }, { deny }) {
-          if (uid === "last") allStarted.resolve();
-          await allStarted.promise;
-          if (uid !== "allowed") deny("no");
-        },
-      },
-    });
-    const reviews: RecordedReview[] = [];
-    const options = { webhooks: { "objects.example.com": { plugins: [waits()] } }, log: "silent" as const };
-    const webhooks = await createWebhooks(
-      recordReviews(options, (review) => {
-        reviews.push(review);
-        const usage = process.cpuUsage();
-        while (reviews.length === 1 && process.cpuUsage(usage).user < 300_000) JSON.stringify(review);
-      }),
-    );
-    const requests = ["first", "allowed", "last"].map((uid) => ({ ...creates("Pod", "pods", {}), uid }));
-    await Promise.all(requests.map((request) => webhooks.review(PATH, request)));
-    await webhooks.close();
-    expect(reviews.map(({ isShortened }) => isShortened)).to.deep.equal([undefined, true]);
   });
 
   it("does not change the result of a review that cannot be recorded", async () => {

@@ -3,7 +3,7 @@ import type { AroundHandler, AroundReview } from "@gatewright/core/review";
 import type { RecordedReview } from "../protocol/recorded-review.ts";
 import { CpuBudget } from "./cpu-budget.ts";
 import { createRecordingContext } from "./record-call.ts";
-import { type PluginCall, toRecordedReview, toShortReview } from "./to-recorded-review.ts";
+import { type PluginCall, type RawReview, toRecordedReview, toReviewId, toShortReview } from "./to-recorded-review.ts";
 
 interface RunningReview {
   /** The kind in the original request. A plugin that receives another kind is reviewing a Pod template. */
@@ -17,10 +17,22 @@ interface RunningReview {
 /** The reviews that are being recorded, by the request's `uid`. */
 type RunningReviews = Map<string, RunningReview>;
 
+/** Holds recording to a small share of the CPU, for a server that other users can keep busy. @internal */
+export interface RecordingBudget {
+  /** Returns whether a review is recorded regardless of the budget, such as a replay that a user waits for. */
+  isExempt(id: string): boolean;
+  /** Called for each allowed review that isn't recorded. */
+  onSkipped(): void;
+}
+
+/** The cost of observing one call of a handler, apart from its log lines. It's too small to measure each time. */
+const OBSERVATION_MS = 0.02;
+
 /**
  * Returns the options of a server that records its reviews. Secrets are removed before a review is recorded.
  *
  * @param record - called after each recorded review
+ * @param budget - if omitted, every review is recorded
  * @example
  * const server = await createServer(recordReviews(options, (review) => console.log(review.result)));
  * @internal
@@ -28,46 +40,55 @@ type RunningReviews = Map<string, RunningReview>;
 export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "aroundReview" | "aroundHandler">>(
   options: Options,
   record: (review: RecordedReview) => void,
+  budget?: RecordingBudget,
 ): Options {
   const running: RunningReviews = new Map();
   return {
     ...options,
-    aroundReview: createReviewHook(running, record, options.aroundReview),
+    aroundReview: createReviewHook(running, record, budget, options.aroundReview),
     aroundHandler: createHandlerHook(running, options.webhooks, options.aroundHandler),
   };
 }
 
-/** Creates the hook that records each finished review, as far as the CPU budget allows. */
+/** Creates the hook that records each finished review, as far as the budget allows. */
 function createReviewHook(
   running: RunningReviews,
   record: (review: RecordedReview) => void,
+  budget: RecordingBudget | undefined,
   inner: AroundReview = (_review, next) => next(),
 ): AroundReview {
-  const budget = new CpuBudget();
+  const cpu = new CpuBudget();
+  const recordWithinBudget = (raw: RawReview, isObserved: boolean): void => {
+    const isAllowed = raw.outcome.kind === "allow";
+    // Check again, because concurrent reviews may have used up the budget in the meantime.
+    const verdict = !isAllowed && cpu.hasTimeFor("denied") ? "denied" : "allowed";
+    if (isObserved && cpu.hasTimeFor(verdict)) return cpu.spend(verdict, () => record(toRecordedReview(raw)));
+    // The handlers were only observed in case of a denial.
+    for (const { logCopyMs } of raw.plugins) cpu.deduct("denied", OBSERVATION_MS + logCopyMs);
+    // List denials and errors even when over budget, so that a flood of reviews can't hide them.
+    if (isAllowed) budget?.onSkipped();
+    else record(toShortReview(raw, "load"));
+  };
+
   return async (review, next) => {
     const { endpoint, request } = review;
-    budget.refill();
-    const isWithinBudget = !budget.isExhausted;
+    cpu.refill();
+    const isExempt = budget?.isExempt(toReviewId(endpoint.path, request.uid)) ?? true;
+    // The verdict isn't known yet, and a denial's message can only be redacted with what the handlers have read.
+    const isObserved = isExempt || cpu.hasTimeFor("allowed") || cpu.hasTimeFor("denied");
     const plugins: PluginCall[] = [];
-    const time = new Date().toISOString();
+    const epochMs = Date.now();
     const startedAt = performance.now();
-    if (isWithinBudget) {
+    if (isObserved) {
       const webhook = endpoint.configuredName ?? endpoint.name;
       running.set(request.uid, { kind: request.kind.kind, webhook, phase: endpoint.phase, plugins });
     }
     try {
       const outcome = await inner(review, next);
-      const times = { time, milliseconds: performance.now() - startedAt, timeoutMs: endpoint.timeoutSeconds * 1_000 };
-      const raw = { endpoint, request, outcome, plugins, times };
+      const raw = { endpoint, request, outcome, plugins, epochMs, milliseconds: performance.now() - startedAt };
       try {
-        // Check again, because concurrent reviews may have used up the budget in the meantime.
-        budget.refill();
-        if (isWithinBudget && !budget.isExhausted) {
-          budget.spend(() => record(toRecordedReview(raw)));
-        } else if (outcome.kind !== "allow") {
-          // Record denials and errors even when over budget, so that a flood of large reviews can't hide them.
-          record(toShortReview(raw));
-        }
+        if (isExempt) record(toRecordedReview(raw));
+        else recordWithinBudget(raw, isObserved);
       } catch {
         // A request must not fail because its review cannot be recorded.
       }
@@ -104,6 +125,7 @@ function createHandlerHook(
       services: plugin?.definition.services,
       annotations: new Map(),
       milliseconds: 0,
+      logCopyMs: 0,
       log: [],
       reads: [],
     };

@@ -7,6 +7,7 @@ import type {
   RecordedPlugin,
   RecordedRead,
   RecordedReview,
+  ShorteningReason,
 } from "../protocol/recorded-review.ts";
 import { markChanges } from "../redaction/mark-changes.ts";
 import {
@@ -37,17 +38,21 @@ export interface PluginCall {
   readonly annotations: Map<string, string>;
   testObstacle?: RecordedPlugin["testObstacle"];
   milliseconds: number;
+  /** The time that it took to copy the fields of `log`. */
+  logCopyMs: number;
   readonly log: RecordedLine[];
   readonly reads: RecordedRead[];
 }
 
 /** A finished review that may still contain secrets. */
 export interface RawReview {
-  readonly endpoint: Pick<WebhookEndpoint, "path" | "phase" | "name" | "disableDefaultExclusions">;
+  readonly endpoint: Pick<WebhookEndpoint, "path" | "phase" | "name" | "timeoutSeconds" | "disableDefaultExclusions">;
   readonly request: AdmissionRequest;
   readonly outcome: Outcome;
   readonly plugins: readonly PluginCall[];
-  readonly times: Pick<RecordedReview, "time" | "milliseconds" | "timeoutMs">;
+  /** The start of the review. */
+  readonly epochMs: number;
+  readonly milliseconds: number;
 }
 
 /** Returns the `id` of a `RecordedReview`. */
@@ -59,13 +64,14 @@ export function toReviewId(path: string, uid: string): string {
 export function toRecordedReview(raw: RawReview): RecordedReview {
   try {
     const review = redactReview(raw);
-    return JSON.stringify(review).length <= MAX_REVIEW_LENGTH ? review : toShortReview(raw, review.findings);
+    return JSON.stringify(review).length <= MAX_REVIEW_LENGTH ? review : toShortReview(raw, "size", review.findings);
   } catch {
-    return toShortReview(raw);
+    return toShortReview(raw, "complexity");
   }
 }
 
-function redactReview({ endpoint, request, outcome, plugins, times }: RawReview): RecordedReview {
+function redactReview(raw: RawReview): RecordedReview {
+  const { endpoint, request, outcome, plugins } = raw;
   const isSecret = request.kind.kind === "Secret";
   const { collect, redact, redactField } = createRedactor();
   const patchesByPlugin = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
@@ -94,7 +100,7 @@ function redactReview({ endpoint, request, outcome, plugins, times }: RawReview)
     phase: endpoint.phase,
     webhook: endpoint.name,
     result: getResult(outcome),
-    ...times,
+    ...getTimes(raw),
     request: redactRequest(request, redact),
     ...(templateRequest && { templateRequest: redactRequest(templateRequest, redact) }),
     ...(endpoint.disableDefaultExclusions && { disableDefaultExclusions: endpoint.disableDefaultExclusions }),
@@ -161,6 +167,11 @@ function redactReadResult(read: RecordedRead, redact: Redactor["redact"]): unkno
   return method === "list" ? (result as unknown[]).map(redactCachedSecret) : redactCachedSecret(result);
 }
 
+function getTimes(raw: RawReview): Pick<RecordedReview, "time" | "milliseconds" | "timeoutMs"> {
+  const { endpoint, epochMs, milliseconds } = raw;
+  return { time: new Date(epochMs).toISOString(), milliseconds, timeoutMs: endpoint.timeoutSeconds * 1_000 };
+}
+
 function getResult({ kind, patch }: Outcome): RecordedReview["result"] {
   if (kind === "allow") return patch.length > 0 ? "changed" : "allowed";
   return kind === "deny" ? "denied" : "error";
@@ -171,10 +182,15 @@ function getResult({ kind, patch }: Outcome): RecordedReview["result"] {
  *
  * @param redactedFindings - if omitted, findings are recorded without their messages, which could contain secrets
  */
-export function toShortReview(raw: RawReview, redactedFindings?: readonly RecordedFinding[]): RecordedReview {
-  const { endpoint, request, outcome, plugins, times } = raw;
+export function toShortReview(
+  raw: RawReview,
+  reason: ShorteningReason,
+  redactedFindings?: readonly RecordedFinding[],
+): RecordedReview {
+  const { endpoint, request, outcome, plugins } = raw;
   const findings =
-    redactedFindings ?? listFindings(outcome).map(({ plugin, kind }) => ({ plugin, kind, message: "(not recorded)" }));
+    redactedFindings ??
+    listFindings(outcome).map(({ field: _, ...finding }) => ({ ...finding, message: "(not recorded)" }));
   const toStub = (object: AdmissionRequest["object"]) =>
     object && {
       apiVersion: shorten(object.apiVersion),
@@ -188,8 +204,9 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
     phase: endpoint.phase,
     webhook: endpoint.name,
     result: getResult(outcome),
-    ...times,
+    ...getTimes(raw),
     isShortened: true,
+    shortenedFor: reason,
     request: {
       uid,
       kind: { group: shorten(kind.group), version: shorten(kind.version), kind: shorten(kind.kind) },
@@ -215,6 +232,7 @@ export function toShortReview(raw: RawReview, redactedFindings?: readonly Record
       milliseconds: plugin.milliseconds,
       log: [],
       reads: [],
+      ...(outcome.changes?.some((change) => change.plugin === plugin.name) && { patch: [] }),
     })),
   };
 }

@@ -18,6 +18,7 @@ describe("ReviewStore", () => {
     expect(store.get("denied")).not.to.equal(undefined);
     // 601 reviews were added, and 500 remain.
     expect(removed).to.have.length(101);
+    expect(store.omitted).to.deep.equal({ skipped: 0, evicted: 101 });
   });
 
   it("keeps a new allowed review even if the store is full of denials", () => {

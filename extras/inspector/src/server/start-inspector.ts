@@ -18,7 +18,7 @@ export interface InspectorOptions extends RequestBackend {
    * Secret that the page sends with each call. @default none: everyone who reaches the port can read the reviews
    */
   readonly token?: string | undefined;
-  getState(): Omit<InspectorState, "startedAt">;
+  getState(): Omit<InspectorState, "startedAt" | "omitted">;
 }
 
 /** The HTTP server of the page. @internal */
@@ -38,6 +38,9 @@ const MAX_PAGES = 20;
 
 /** Must stay well below `IDLE_TIMEOUT_MS` in page/state/connection.ts, after which the page reconnects. */
 const HEARTBEAT_MS = 15_000;
+
+/** How long the pages wait for new counts of omitted reviews, so that a burst causes few events. */
+const COUNTS_DELAY_MS = 250;
 
 /** A `Host` header with a loopback name and an optional port. */
 const LOOPBACK_HOST = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/;
@@ -62,7 +65,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   const { pageFiles } = await import("#page");
   const createStateEvent = (): InspectorEvent => ({
     type: "state",
-    state: { startedAt, ...getState() },
+    state: { startedAt, omitted: store.omitted, ...getState() },
   });
 
   const app = new Koa();
@@ -80,7 +83,14 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   const server = createServer((request, response) => void handle(request, response));
   server.listen(port, "127.0.0.1");
   await once(server, "listening");
-  const unsubscribe = store.subscribe(({ added, removed }) => {
+  let countsTimer: NodeJS.Timeout | undefined;
+  const broadcastState = (): void => {
+    clearTimeout(countsTimer);
+    countsTimer = undefined;
+    streams.broadcast(createStateEvent());
+  };
+  const unsubscribe = store.subscribe(({ added, removed, omitted }) => {
+    if (omitted !== undefined) countsTimer ??= setTimeout(broadcastState, COUNTS_DELAY_MS);
     if (added !== undefined) streams.broadcast({ type: "review", review: added });
     if (removed !== undefined) streams.broadcast({ type: "removed", id: removed });
   });
@@ -89,10 +99,11 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   return {
     port: boundPort,
     url: `http://127.0.0.1:${boundPort}/${token === undefined ? "" : `#token=${token}`}`,
-    broadcastState: () => streams.broadcast(createStateEvent()),
+    broadcastState,
     async close() {
       unsubscribe();
       clearInterval(heartbeat);
+      clearTimeout(countsTimer);
       streams.close();
       server.close();
       server.closeAllConnections();

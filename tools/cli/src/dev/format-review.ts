@@ -1,6 +1,6 @@
 import { styleText } from "node:util";
 import { formatDenial } from "@gatewright/core/review";
-import type { RecordedReview } from "@gatewright/inspector";
+import { listChangingPlugins, type RecordedReview } from "@gatewright/inspector";
 import { oneLine } from "../terminal/escape.ts";
 
 const SYMBOLS = {
@@ -36,7 +36,8 @@ function formatRequest({ request }: RecordedReview): string {
   return `${operation} ${resourceName} ${objectName} by ${userInfo.username}`;
 }
 
-function listDetails({ findings, patch, plugins }: RecordedReview): string[] {
+function listDetails(review: RecordedReview): string[] {
+  const { findings, patch, plugins } = review;
   const details = findings.map((finding) =>
     // Unenforced findings skip `formatDenial`, because their message already includes the field.
     finding.enforcement === undefined
@@ -46,11 +47,7 @@ function listDetails({ findings, patch, plugins }: RecordedReview): string[] {
   if (patch.length > 0) {
     const changes = patch.slice(0, MAX_CHANGES).map(({ op, path }) => `${op} ${path}`);
     if (patch.length > MAX_CHANGES) changes.push("…");
-    const isApplied = (name: string) => !findings.some(({ plugin, kind }) => plugin === name && kind === "change");
-    const names = plugins
-      .filter(({ name, patch: own }) => own !== undefined && isApplied(name))
-      .map(({ name }) => name);
-    details.push(`${names.join(", ")}: ${changes.join(", ")}`);
+    details.push(`${listChangingPlugins(review).join(", ")}: ${changes.join(", ")}`);
   }
   const logLines = plugins.flatMap(({ name, log }) => log.map(({ level, message }) => `${name} ${level}: ${message}`));
   return [...details, ...logLines];
