@@ -35,6 +35,8 @@ interface NamedObject {
 /** A replica of the server, and the Pod that the API server knows. */
 export interface Replica {
   readonly pod: string;
+  /** The URL of this replica alone. */
+  readonly url: string;
   readonly inspectorPort: number;
   getLog(): string;
   /** Kills the process. The Pod does not change. */
@@ -209,7 +211,7 @@ ${webhooks}`;
     child.kill("SIGKILL");
     await closed;
   };
-  return { pod, inspectorPort: inspector, getLog: () => log, kill };
+  return { pod, url: `https://${address}:${https}`, inspectorPort: inspector, getLog: () => log, kill };
 }
 
 async function createWithStatus(plane: ControlPlane, path: string, body: NamedObject, status: object): Promise<void> {

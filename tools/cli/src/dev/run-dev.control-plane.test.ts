@@ -12,6 +12,7 @@ import { pluginModule, useConfigFolders } from "@gatewright/test-helpers/config-
 import { type ControlPlane, findControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
+import { launchBrowser } from "../../../../extras/inspector/test/browser.ts";
 import { CRD_NAME, GROUP, widget, widgetCrd } from "../../../../packages/core/test/widgets.ts";
 import { startWarningProxy, WARNING } from "../../test/warning-proxy.ts";
 
@@ -142,6 +143,42 @@ describe("gatewright dev", () => {
       isOver = true;
       await requests;
       for (const response of responses) expect(response).to.match(/denied the request: version \d+$/);
+    });
+
+    it("serves the inspector's reviews and replays only with the token", async () => {
+      const [, url = "", token = ""] = /Inspector: (\S+)#token=(\w+)/.exec(running.getOutput()) ?? [];
+      const wrongToken = token.replace(/.$/, "x");
+      for (const route of ["GET events", "POST replay", "POST review", "POST explain"]) {
+        const [method = "", path = ""] = route.split(" ");
+        for (const headers of [{}, { authorization: `Bearer ${wrongToken}` }]) {
+          expect((await fetch(`${url}api/${path}`, { method, headers })).status, route).to.equal(401);
+        }
+      }
+    });
+
+    it("shows a load error in the inspector, whose replays use the previous plugins until it's fixed", async () => {
+      await using browser = await launchBrowser();
+      const page = await browser.newPage();
+      page.setDefaultTimeout(90_000);
+      await page.goto(/Inspector: (\S+)/.exec(running.getOutput())?.[1] ?? "");
+      await save("message.ts", 'export const message = "before the error";');
+      await waitForDenial("before the error", "inspected-");
+      await page.getByRole("option").filter({ hasText: "before the error" }).first().click();
+      expect(page.url()).not.to.include("token");
+      await page.getByRole("tab", { name: "Edit and replay" }).click();
+      await page.getByRole("textbox", { name: "Object as YAML" }).waitFor();
+      const replay = async (message: string) => {
+        await page.getByRole("button", { name: "Replay as a dry run" }).click();
+        await page.getByRole("region", { name: "After" }).getByText(message).waitFor();
+      };
+
+      await save("message.ts", "\nexport const message = ;");
+      const alert = page.getByRole("alert").filter({ hasText: "The previous plugins are still active" });
+      await alert.getByText("message.ts:2").waitFor();
+      await replay("before the error");
+      await save("message.ts", 'export const message = "after the fix";');
+      await alert.waitFor({ state: "detached" });
+      await replay("after the fix");
     });
 
     it("uses the mock of --service instead of the configured service, and reloads it", async () => {
