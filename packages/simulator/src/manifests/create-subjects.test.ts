@@ -19,6 +19,14 @@ describe("createSubjects", () => {
     );
   });
 
+  it("rejects a namespace that isn't a string, instead of using the default", () => {
+    const objects = parseManifests("a.yaml", "apiVersion: v1\nkind: Secret\nmetadata:\n  name: a\n  namespace: 1");
+    const options = { objects, given: [], namespace: "shop" };
+    const [subject] = createSubjects(options, createGivenCluster("gatewright", "default"), []);
+    expect(subject?.validationError?.message).to.equal("metadata.namespace must be a string, not a number");
+    expect(subject?.validationError?.place?.line).to.equal(5);
+  });
+
   it("keeps a stored key named constructor in an update", () => {
     const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "shop" }, data: {} };
     const data = Object.fromEntries(Object.getOwnPropertyNames(Object.prototype).map((key) => [key, "kept"]));

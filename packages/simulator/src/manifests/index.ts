@@ -1,6 +1,7 @@
 /** Turns YAML manifests into admission requests, and the results into messages with a line and a column. */
 
 export { toPointer } from "../objects/field-paths.ts";
+export { findIdentityError, type IdentityError } from "../validation/check-identity.ts";
 export { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
 export { type FileError, ManifestError, type Place } from "./manifest-error.ts";
 export { parseManifests } from "./parse-manifests.ts";

@@ -104,10 +104,14 @@ function addVariable({ path, issues }: Walk): void {
   issues.push({ field: formatField(path), typeError: undefined, isVariable: true });
 }
 
-/** Never quotes the value, which may be part of a Secret. */
 function addTypeError(value: unknown, expected: string, { path, issues }: Walk): void {
   const field = formatField(path);
-  const actual = Array.isArray(value) ? "list" : isRecord(value) ? "map" : typeof value;
   const isVariable = typeof value === "string" && PLACEHOLDER.test(value);
-  issues.push({ field, typeError: `${field} must be a ${expected}, not a ${actual}`, isVariable });
+  issues.push({ field, typeError: formatTypeError(field, expected, value), isVariable });
+}
+
+/** Never quotes the value, which may be part of a Secret. */
+export function formatTypeError(field: string, expected: string, value: unknown): string {
+  const actual = Array.isArray(value) ? "list" : isRecord(value) ? "map" : typeof value;
+  return `${field} must be a ${expected}, not a ${actual}`;
 }
