@@ -1,6 +1,7 @@
 import { parseEvents, YAMLException } from "js-yaml";
+import { explainSyntaxError } from "./explain-syntax-error.ts";
 import { ManifestError, type Place, TEMPLATE_HINT } from "./manifest-error.ts";
-import { BAD_INDENTATION, DEEP_INDENT, maskDocument, repairDocument } from "./repair-document.ts";
+import { DEEP_INDENT, maskDocument, repairDocument } from "./repair-document.ts";
 import type { DocumentText } from "./split-documents.ts";
 import { type Node, type Position, toSyntaxTree } from "./syntax-tree.ts";
 
@@ -37,8 +38,15 @@ export function parseDocument(source: DocumentText, repairs = 0): ParsedDocument
     if (!(error instanceof YAMLException)) throw error;
     const repaired = repairs < MAX_REPAIRS ? repairDocument(text, error) : text;
     if (repaired !== text) return parseDocument({ ...source, text: repaired }, repairs + 1);
-    const reason = error.reason === BAD_INDENTATION ? "a quote or a bracket is not closed" : error.reason;
+    const failure = { reason: error.reason, offset: error.mark?.position ?? 0 };
+    const { reason, offset, mayBeEarlier } = explainSyntaxError(maskDocument(text), failure);
+    const summary = mayBeEarlier ? "invalid YAML at or before this line" : "invalid YAML";
     const hint = text.includes("{{") ? `. ${TEMPLATE_HINT}` : "";
-    throw new ManifestError(`invalid YAML: ${reason}${hint}`, toPlace(error.mark ?? { line: 0, column: 0 }));
+    throw new ManifestError(`${summary}: ${reason}${hint}`, toPlace(toPosition(text, offset)));
   }
+}
+
+function toPosition(text: string, offset: number): Position {
+  const lines = text.slice(0, offset).split("\n");
+  return { line: lines.length - 1, column: lines.at(-1)?.length ?? 0 };
 }

@@ -89,7 +89,7 @@ describe("parseManifests(file, text)", () => {
   it("rejects texts that kubectl rejects, with the line of the error", () => {
     for (const [text, error] of Object.entries({
       "a: b\nc: [1": /^2:\d+ invalid YAML: /,
-      "a: [1\nb: 2": /^2:1 invalid YAML: a quote or a bracket is not closed$/,
+      "a: [1\nb: 2": /^1:4 invalid YAML: the bracket \[ is not closed$/,
       "a: [b, - ]": /^1:8 invalid YAML: /,
       "a: [b, :]": /^1:\d+ invalid .*YAML: /,
       "a: b\u001b": /^1:5 invalid YAML: .* non-printable characters$/,
