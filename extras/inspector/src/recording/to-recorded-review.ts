@@ -190,7 +190,12 @@ export function toShortReview(
   const { endpoint, request, outcome, plugins } = raw;
   const findings =
     redactedFindings ??
-    listFindings(outcome).map(({ field: _, ...finding }) => ({ ...finding, message: "(not recorded)" }));
+    listFindings(outcome).map(({ plugin, kind, enforcement }) => ({
+      plugin,
+      kind,
+      message: "(not recorded)",
+      ...(enforcement && { enforcement }),
+    }));
   const toStub = (object: AdmissionRequest["object"]) =>
     object && {
       apiVersion: shorten(object.apiVersion),
