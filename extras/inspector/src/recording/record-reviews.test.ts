@@ -119,6 +119,32 @@ describe("recordReviews(options, record)", () => {
     expect(ofPod).to.include('"name":"PASSWORD","value":"(removed)"');
   });
 
+  it("removes a command's variables from all that a plugin repeats, and keeps fields that equal one", async () => {
+    const repeats = definePlugin({
+      name: "repeats",
+      mutate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object }, { audit, log, warn }) {
+          const command = object.spec.containers?.[0]?.command ?? [];
+          const text = command.join(" ");
+          log.info({ command }, text);
+          audit("command", text);
+          warn(text);
+          object.metadata.annotations = { copy: command[1]?.split("=")[1] ?? "" };
+        },
+      },
+    });
+    const toSpec = (password: string, policy: string) => ({
+      containers: [{ command: ["env", `DB_PW=${password}`, `PULL=${policy}`, "app"] }],
+      restartPolicy: "Always",
+    });
+    const pod = creates("Pod", "pods", { spec: toSpec("hunter2", "Always") });
+    const [review] = await record(pod, repeats(), "/mutate/objects.example.com");
+    expect(review?.request.object?.["spec"]).to.deep.equal(toSpec("(removed)", "(removed)"));
+    expect(review?.findings[0]?.message).to.equal("env DB_PW=(removed) PULL=(removed) app");
+    expect(JSON.stringify(review)).not.to.match(/hunter2|=Always/);
+  });
+
   it("marks the hidden values that an update changes, also after they have moved", async () => {
     const update = async (kind: string, resource: string, before: object, after: object) => {
       const { object: oldObject } = creates(kind, resource, before);

@@ -1,5 +1,6 @@
-import type { AdmissionRequest, Outcome, WebhookEndpoint } from "@gatewright/core";
+import type { AdmissionRequest, KubernetesObject, Outcome, WebhookEndpoint } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
+import { REMOVED } from "../protocol/placeholders.ts";
 import type {
   RecordedChange,
   RecordedFinding,
@@ -10,14 +11,8 @@ import type {
   ShorteningReason,
 } from "../protocol/recorded-review.ts";
 import { markChanges } from "../redaction/mark-changes.ts";
-import {
-  createRedactor,
-  getKeys,
-  type Redactor,
-  redactCachedSecret,
-  redactPatch,
-  withoutPublicFields,
-} from "../redaction/redact.ts";
+import { createRedactor, type Redactor } from "../redaction/redact.ts";
+import { getKeys, redactPatch } from "../redaction/redact-patch.ts";
 
 /** Maximum size of a recorded review as JSON, in characters. Larger ones are recorded without their objects. */
 const MAX_REVIEW_LENGTH = 1_000_000;
@@ -73,20 +68,20 @@ export function toRecordedReview(raw: RawReview): RecordedReview {
 function redactReview(raw: RawReview): RecordedReview {
   const { endpoint, request, outcome, plugins } = raw;
   const isSecret = request.kind.kind === "Secret";
-  const { collect, redact, redactField } = createRedactor();
+  const { collect, collectChange, redact, redactOutput, redactField } = createRedactor();
   const patchesByPlugin = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
 
   const { object, oldObject, ...attributes } = request;
   collect(attributes);
   for (const candidate of [object, oldObject]) collect(candidate, isSecret);
   for (const patch of patchesByPlugin.values()) {
-    for (const change of patch as readonly RecordedChange[]) collect(change.value, isSecret, getKeys(change));
+    for (const change of patch as readonly RecordedChange[]) collectChange(change.value, isSecret, getKeys(change));
   }
   const hasMutatedTemplate = plugins.some(({ isPodTemplate, phase }) => isPodTemplate && phase === "mutate");
   const templateRequest = hasMutatedTemplate
     ? plugins.find((call) => call.templateRequest)?.templateRequest
     : undefined;
-  collect(templateRequest);
+  collectChange(templateRequest);
   for (const { config } of plugins) collect(config);
   for (const read of plugins.flatMap(({ reads }) => reads)) {
     // A plugin can keep any part of a Secret under any name, so wrap the result in `data`, where all values are secret.
@@ -106,7 +101,7 @@ function redactReview(raw: RawReview): RecordedReview {
     ...(endpoint.disableDefaultExclusions && { disableDefaultExclusions: endpoint.disableDefaultExclusions }),
     findings: listFindings(outcome).map((finding) => ({
       ...finding,
-      message: redact(finding.message),
+      message: redactOutput(finding.message),
       ...(finding.field !== undefined && { field: redactField(finding.field) }),
     })),
     patch: redactPatch(outcome.patch, isSecret, redact),
@@ -119,7 +114,7 @@ function redactReview(raw: RawReview): RecordedReview {
       return {
         name,
         milliseconds,
-        log: log.map((line) => ({ ...redact(line), level: line.level })),
+        log: log.map((line) => ({ ...redactOutput(line), level: line.level })),
         reads: reads.map((read) => ({ ...read, result: redactReadResult(read, redact) })),
         ...(config !== undefined && { config: redact(config) }),
         ...(isPodTemplate && { isPodTemplate }),
@@ -127,7 +122,7 @@ function redactReview(raw: RawReview): RecordedReview {
         ...(otherPath !== undefined && { otherPath }),
         ...(call.services?.length && { services: call.services }),
         ...(testObstacle && { testObstacle }),
-        ...(hasAnnotations && { auditAnnotations: redact(Object.fromEntries(annotations)) }),
+        ...(hasAnnotations && { auditAnnotations: redactOutput(Object.fromEntries(annotations)) }),
         ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
       };
     }),
@@ -170,6 +165,18 @@ function redactReadResult(read: RecordedRead, redact: Redactor["redact"]): unkno
 function getTimes(raw: RawReview): Pick<RecordedReview, "time" | "milliseconds" | "timeoutMs"> {
   const { endpoint, epochMs, milliseconds } = raw;
   return { time: new Date(epochMs).toISOString(), milliseconds, timeoutMs: endpoint.timeoutSeconds * 1_000 };
+}
+
+/** Replaces all that a plugin keeps of a Secret, since even keys can be sensitive. Booleans and `undefined` stay. */
+function redactCachedSecret(cached: unknown): unknown {
+  return cached === undefined || typeof cached === "boolean" ? cached : REMOVED;
+}
+
+/** Drops a whole Secret's kind, type and names, so that they aren't collected as secrets. Keeps other values. */
+function withoutPublicFields(cached: unknown): unknown {
+  const secret = Object(cached) as Partial<KubernetesObject>;
+  if (secret.apiVersion !== "v1" || secret.kind !== "Secret") return cached;
+  return { ...secret, apiVersion: undefined, kind: undefined, type: undefined, metadata: secret.metadata?.annotations };
 }
 
 function getResult({ kind, patch }: Outcome): RecordedReview["result"] {

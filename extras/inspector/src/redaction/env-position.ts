@@ -10,7 +10,7 @@
 export type EnvPosition = "field" | "item" | "value" | "exempt";
 
 /** Matches a name with the word "env" in any style: `env`, `extraEnvVars`, `env_vars`, `environment`, but not `envoy`. */
-const ENV_WORD = /(?:(?:^|[-_])env|Env)(?:s|vars?|ironment)?(?![a-z])|(?:^|_)ENV(?![A-Z])/;
+const ENV_WORD = /(?:(?:^|[-_])(?:dot)?env|Env)(?:s|vars?|ironment)?(?![a-z])|(?:^|_)ENV(?![A-Z])/;
 
 /** Excludes the keys of labels, annotations and files, such as `example.com/env`. */
 const IDENTIFIER = /^[\w-]{1,100}$/;

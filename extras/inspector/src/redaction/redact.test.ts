@@ -115,21 +115,21 @@ describe("createRedactor()", () => {
     expect(redact(value)).to.deep.equal(value);
   });
 
-  it("removes a plain word from within other words only if its variable's name suggests a secret", () => {
+  it("removes a value from within other words only if it isn't a plain word", () => {
     const { collect, redact: redactAll, redactField } = createRedactor();
     const env = [
       { name: "ROLE", value: "service" },
-      { name: "DB_PW", value: "sesame" },
+      { name: "DB_PW", value: "swordfish" },
       { name: "A", value: "s3same" },
     ];
-    collect({ env, sesameOil: 1 });
-    expect(redactAll('serviceName is service. "\\nservice" -psesame -ps3same')).to.equal(
-      'serviceName is (removed). "\\n(removed)" -p(removed) -p(removed)',
+    collect({ env, swordfishOil: 1 });
+    expect(redactAll('serviceName is service. "\\nswordfish" -a swordfish -ps3same')).to.equal(
+      'serviceName is service. "\\n(removed)" -a (removed) -p(removed)',
     );
-    const paths = "sesameOil and spec.containers[0].sesameSeed";
+    const paths = "swordfishOil and spec.containers[0].swordfish";
     expect(redactAll(paths)).to.equal(paths);
-    expect(redactAll({ sesameOil: 1, s3same: 2 })).to.deep.equal({ sesameOil: 1, "(removed)": 2 });
-    expect(redactField('sesame[sesameOil]["s3same"]')).to.equal('sesame[sesameOil]["(removed)"]');
+    expect(redactAll({ swordfishOil: 1, s3same: 2 })).to.deep.equal({ swordfishOil: 1, "(removed)": 2 });
+    expect(redactField('swordfish[swordfishOil]["s3same"]')).to.equal('swordfish[swordfishOil]["(removed)"]');
   });
 
   it("removes a secret with quotes and line breaks from JSON in other texts", () => {
@@ -212,6 +212,13 @@ describe("createRedactor()", () => {
         expect(redact({ [key]: list })).to.deep.equal({ [key]: list });
         expect(redact({ [`${key}Token`]: list })).to.deep.equal({ [`${key}Token`]: removed });
         expect(redact(list, { isSecret: true, at: ["data", key] })).to.deep.equal(removed);
+      }
+    });
+
+    it("reads commands and dotenv files that are full of unfinished assignments", () => {
+      for (const part of ['A="', "A=(", "A=\\", "a=b ", "A=b,", "A= ", "A", " ", "env "]) {
+        const text = `B=${part.repeat(100_000 / part.length)}#`;
+        for (const key of ["command", ".env", "text"]) expect(redact({ [key]: text })).to.have.keys(key);
       }
     });
 
