@@ -56,7 +56,16 @@ describe("the redaction of assignments", () => {
       "HASH=«a#b==»",
       "",
     ];
-    for (const key of ["dotenv", "dotEnv", ".env", ".env.production", "prod.env", "envFile", "example.com/env"]) {
+    for (const key of [
+      "dotenv",
+      "dotEnv",
+      ".env",
+      ".env.production",
+      "prod.env",
+      "env.list",
+      "envFile",
+      "example.com/env",
+    ]) {
       for (const lineBreak of ["\n", "\r\n"]) expectHidden({ data: { [key]: lines.join(lineBreak) } });
     }
     expectHidden({ dotenv: { a: "«b»" }, spec: { dotenv: ["a=«b»"] } });
@@ -87,7 +96,7 @@ describe("the redaction of assignments", () => {
       "app=web,env=prod",
       "key=value:NoSchedule",
       "https://example.com/a?B=c1d2e3&D=e",
-      "CN=foo,O=bar",
+      "CN=foo,O=bar,EMAIL=foo@example.com",
       "/C=US/ST=CA/CN=*.example.com",
       "QUJDRA==",
       "QUJDREU=",

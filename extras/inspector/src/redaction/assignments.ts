@@ -29,7 +29,7 @@ const DOTENV_NAME = /(?<=^|[\s#;])[A-Za-z_][\w.-]{0,100}[ \t]{0,40}=(?!=?$)[ \t]
 const WHOLE_ARGUMENT = /^(?<option>--env=|-e=?(?=[A-Z_]))?(?<name>[A-Za-z_][\w.-]{0,100})=(?=[^])/;
 
 /** By convention, only the names of variables are in capitals, apart from the attributes of an X.509 or LDAP name. */
-const CONVENTIONAL_NAME = /^(?!(?:CN|OU?|DC|C|L|ST|UID)$)[A-Z_][A-Z\d_]*$/;
+const CONVENTIONAL_NAME = /^(?!(?:CN|OU?|DC|C|L|ST|UID|E|EMAIL|SN|STREET)$)[A-Z_][A-Z\d_]*$/;
 
 // These match at `lastIndex`, by what precedes a name.
 const AFTER_ENV_COMMAND =

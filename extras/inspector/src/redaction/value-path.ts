@@ -34,8 +34,8 @@ const PUBLIC_COLLECTIONS = new Set(["labels", "matchLabels", "groups"]);
 /** Matches `command`, `args`, `extraArgs` and `initScript`. */
 const COMMAND_FIELD = /(?:^(?:command|cmd|arg|argument|script|entrypoint)|[a-z](?:Command|Cmd|Arg|Script))s?$/;
 
-/** Matches `.env`, `prod.env`, `.env.local`, `.envrc`, `example.com/env`, `dotenv` and `envFile`. */
-const DOTENV_KEY = /[./]env(?:rc)?$|^\.env[._-]|dot[-_]?env|env[-_]?file/i;
+/** Matches `.env`, `prod.env`, `.env.local`, `.envrc`, `env.list`, `example.com/env`, `dotenv` and `envFile`. */
+const DOTENV_KEY = /[./]env(?:rc)?$|^\.env[._-]|^env\.(?:list|txt)$|dot[-_]?env|env[-_]?file/i;
 
 const NUMERIC_KEY = /^\d+$/;
 
