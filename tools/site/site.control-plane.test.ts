@@ -194,6 +194,24 @@ describe("the site", () => {
     await playground.getByText("NodePort").first().waitFor();
   });
 
+  it("keeps the text of each policy's playground after a reload, until it's reset", async () => {
+    const playground = page.frameLocator(".playground");
+    const reset = playground.getByRole("button", { name: "Reset the example" });
+    await page.goto(`${url}policies/no-latest-tag.html`);
+    await playground.getByRole("textbox", { name: "Manifest" }).press("ControlOrMeta+a");
+    await page.keyboard.insertText("{ apiVersion: v1, kind: ConfigMap, metadata: { name: typed } }");
+    await page.reload();
+    await playground.getByText("Not checked: ConfigMap typed").waitFor();
+    await page.getByRole("link", { name: "no-node-ports", exact: true }).first().click();
+    await playground.getByText("Denied: Service").waitFor();
+    await page.getByRole("link", { name: "no-latest-tag", exact: true }).first().click();
+    await playground.getByText("Not checked: ConfigMap typed").waitFor();
+    await reset.click();
+    await playground.getByText("has no version").first().waitFor();
+    await page.reload();
+    await playground.getByText("has no version").first().waitFor();
+  });
+
   it("shows each recipe with its plugin, its test and a link to the playground", async () => {
     expect(recipes).not.to.have.length(0);
     for (const name of recipes) {

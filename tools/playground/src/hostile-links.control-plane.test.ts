@@ -91,6 +91,19 @@ describe("playground with a hostile link", () => {
     await waitForResult(page, /Not checked.*doesn't include the plugin/);
   });
 
+  it("doesn't take an embedded link's draft for consent, and asks again after a reset", async () => {
+    const link = playground.toLink({ code: toPlugin('deny("ran " + 6 * 7)'), runsCode: true, policies: {} });
+    await page.goto(link.replace("#", "?embed#"));
+    await editor("Plugin").press("Space");
+    await page.getByRole("button", { name: "Reset the example", disabled: false }).waitFor();
+    await page.reload();
+    await waitForResult(page, /Not checked.*doesn't include the plugin/);
+    await agree();
+    await waitForResult(page, "ran 42");
+    await page.getByRole("button", { name: "Reset the example" }).click();
+    await waitForResult(page, /Not checked.*doesn't include the plugin/);
+  });
+
   it("blocks a plugin's network and storage access, even after the user agrees to run it", async () => {
     const url = `${playground.url}leak.js`;
     await openPlugin(

@@ -5,6 +5,8 @@ import type { State } from "./state.ts";
 
 export interface SandboxRequest {
   readonly state: State;
+  /** The `deployment.name` of the simulated server, and of an exported project. */
+  readonly serverName: string;
   /** The source of `sandbox/libraries.ts`, after the worker has asked for it. */
   readonly libraries?: string;
 }
@@ -40,8 +42,10 @@ export interface Issue {
 }
 
 export interface Finding extends ShownFinding {
-  /** The line of `field` in the editor. Starts at 1. */
+  /** The line of `field` in the manifest. Starts at 1. */
   readonly manifestLine?: number;
+  /** The line of `field` in the existing objects, if the request deletes one of them. Starts at 1. */
+  readonly existingLine?: number;
   /** The index of the line of `field` in `ObjectResult.lines`. */
   readonly lineIndex?: number;
   /** The line of an error in the user's plugin. Starts at 1. */
@@ -59,6 +63,8 @@ export interface ObjectResult {
   readonly isExcluded?: boolean;
   /** Why the object is allowed without a call: one of the webhook's selectors exempts it. */
   readonly exemption?: string;
+  /** The existing object that the request updates or deletes. `line` starts at 1. */
+  readonly existing?: { readonly operation: "UPDATE" | "DELETE"; readonly line: number };
   /** The lines that kubectl prints. */
   readonly output: readonly string[];
   readonly findings: readonly Finding[];
@@ -69,7 +75,7 @@ export interface ObjectResult {
 }
 
 /** Reviews the manifest of a state with its policies and its plugin. */
-export type ReviewFunction = (state: State) => Promise<SandboxResponse>;
+export type ReviewFunction = (state: State, serverName?: string) => Promise<SandboxResponse>;
 
 export interface SandboxResponse {
   readonly issues: readonly Issue[];
@@ -82,8 +88,6 @@ export interface SandboxResponse {
   readonly plugin?: { readonly name: string; readonly schema: Schema | undefined; readonly hasServices: boolean };
   /** The text of `gatewright.yaml`. */
   readonly configFile?: string;
-  /** Whether `configFile` puts the built-in policies into warn mode, although the page has enforced them. */
-  readonly addsWarnMode?: boolean;
   /** The YAML of the request's Namespace, if the review has assumed that it exists. */
   readonly namespaceFile?: string | undefined;
 }

@@ -36,6 +36,24 @@ export default definePlugin({
   },
 });`;
 
+const MIRROR_PLUGIN = `import { definePlugin } from "@gatewright/core";
+export default definePlugin({
+  name: "only-mirror",
+  validate: {
+    on: { "v1/pods": ["CREATE"] },
+    handle({ object }, { deny }) {
+      if (!object.spec.containers.every(({ image }) => image?.startsWith("mirror.example.com/"))) deny("use the mirror");
+    },
+  },
+});`;
+
+/** The summary of each verdict on the page, and in the output of `gatewright review`. */
+const SUMMARIES = {
+  allowed: { page: "Allowed", project: /1 object: (?:all allowed|\d warnings?)$/m },
+  changed: { page: "Changed", project: /1 object: 1 changed$/m },
+  denied: { page: "Denied", project: /1 object: 1 denied$/m },
+};
+
 /** Runs the page's command, and returns its output and the project's files. */
 async function exportProject(command: string) {
   await using folder = await mkdtempDisposable(join(tmpdir(), "gatewright-playground-"));
@@ -65,6 +83,7 @@ describe("the playground page", () => {
   const editor = (name: string) => page.getByRole("textbox", { name });
   const tab = (name: string) => page.getByRole("tab", { name });
   const button = (name: string) => page.getByRole("button", { name });
+  const enforcement = () => page.getByRole("combobox", { name: "Enforcement" });
   const readClipboard = () => page.evaluate<string>("navigator.clipboard.readText()");
 
   async function tabTo(target: Locator, key = "Tab"): Promise<void> {
@@ -144,7 +163,7 @@ describe("the playground page", () => {
     expect(command).not.to.match(/[^\P{Cc}\n]/u);
     const { output, files } = await exportProject(command);
     expect(output).to.match(/höchstens 5 for -o'x.* \$\(echo/);
-    expect(output).to.contain("no-latest-tag (enforcement: warn)").and.not.contain("few-replicas (enforcement");
+    expect(output).to.contain("shop has no version").and.not.contain("(enforcement");
     expect(output).not.to.contain("42 ran");
     expect(files.get("samples/playground.yaml")).to.equal(manifest);
     expect(files.get("gatewright.yaml")).to.equal(await editor("gatewright.yaml").inputValue());
@@ -154,22 +173,89 @@ describe("the playground page", () => {
     expect([...files.values()].join("\n")).not.to.match(/require-?team|with(?:out)?-team|gatewright\.config/i);
   });
 
-  it("exports built-in policies in warn mode unless the user has chosen a mode, each time with a new name", async () => {
-    await page.goto(`${playground.url}#policy=protected-objects`);
-    await waitForResult(page, "data is protected");
+  /** Selects each enforcement, and compares the page's verdict with that of the exported project's review. */
+  async function expectSameVerdicts(title: string, enforced: "changed" | "denied", warning: string): Promise<void> {
     await tab("Export").click();
-    await page.getByText("start in warn mode").first().waitFor();
-    const { status, output, files } = await exportProject(await editor("Command").inputValue());
-    expect(output).to.include("data is protected").and.include("protected-objects (enforcement: warn)");
-    expect(status).to.equal(1);
-    expect(JSON.parse(files.get("package.json") ?? "").scripts.test).to.equal("npm run review");
-    const [, name] = /^deployment:\n {2}name: (.+)/m.exec(files.get("gatewright.yaml") ?? "") ?? expect.fail();
+    for (const mode of ["enforce", "warn", "audit"]) {
+      // Leave the default as it is, like a user who never touches the control.
+      if (mode !== "enforce") await enforcement().selectOption(mode);
+      const verdict = mode === "enforce" ? enforced : "allowed";
+      await waitForResult(page, `${SUMMARIES[verdict].page}: ${title}`);
+      const warnings = await page.locator(".terminal .warning").allTextContents();
+      expect(warnings.join().includes(warning), mode).to.equal(mode === "warn");
+      const { status, output, files } = await exportProject(await editor("Command").inputValue());
+      expect(output, mode).to.match(SUMMARIES[verdict].project);
+      expect(output.includes("(enforcement: "), output).to.equal(mode !== "enforce");
+      expect(output.includes(`(enforcement: ${mode})`), output).to.equal(mode !== "enforce");
+      expect(status, output).to.equal(verdict === "denied" ? 1 : 0);
+      if (!files.has("plugins/only-mirror.ts")) {
+        expect(JSON.parse(files.get("package.json") ?? "").scripts.test).to.equal("npm run review");
+      }
+    }
+  }
 
-    await page.goto(playground.toLink({ manifest: DEPLOYMENT, webhook: "enforcement: enforce" }));
+  it("has the same verdict as its export for a built-in mutator beside a custom validator", async () => {
+    const manifest =
+      "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: nginx }] }";
+    const policies = { "registry-mirror": { mirrors: "docker.io: mirror.example.com" } };
+    await page.goto(playground.toLink({ manifest, policies, code: MIRROR_PLUGIN, runsCode: true }));
+    await button("Run this plugin").click();
+    await expectSameVerdicts("Pod a", "changed", "use the mirror");
+  });
+
+  it("has the same verdict as its export for the deletion of a protected claim", async () => {
+    await page.goto(`${playground.url}#policy=protected-objects`);
+    await expectSameVerdicts("PersistentVolumeClaim data", "denied", "data is protected");
+  });
+
+  it("shows the same enforcement in the control and in the webhook settings", async () => {
+    await page.goto(playground.toLink({ webhook: "enforcement: warn # at first\npodTemplates: deny\n" }));
+    await waitForResult(page, "Deployment web, 2 warnings");
+    await page.locator(".enforcement select:enabled").waitFor();
+    expect(await enforcement().inputValue()).to.equal("warn");
+    await enforcement().selectOption("enforce");
+    await waitForResult(page, "Denied: Deployment web");
+    await tab("Built-in policies").click();
+    expect(await editor("Webhook settings").inputValue()).to.equal(
+      "enforcement: enforce # at first\npodTemplates: deny\n",
+    );
+    await editor("Webhook settings").fill("{ enforcement: audit, podTemplates: deny }");
+    await waitForResult(page, "Allowed: Deployment web");
+    expect(await enforcement().inputValue()).to.equal("audit");
+  });
+
+  it("keeps deployment.name in a reopened tab and after a reload, but not for others who open the link", async () => {
+    const readName = async (target: Page) => {
+      await target.getByRole("tab", { name: "Export" }).click();
+      const config = await target.getByRole("textbox", { name: "gatewright.yaml" }).inputValue();
+      return /^deployment:\n {2}name: (.+)/m.exec(config)?.[1] ?? expect.fail(config);
+    };
+    await page.goto(playground.url);
+    const name = await readName(page);
+    await tab("Manifest").click();
+    expect(await readName(page)).to.equal(name);
+    await page.reload();
+    expect(await readName(page)).to.equal(name);
+    await page.getByLabel("Example").selectOption("no-node-ports/0");
+    await page.reload();
+    expect(await readName(page)).to.equal(name);
+
+    await using other = await playground.openWindow();
+    await other.goto(page.url());
+    expect(await readName(other)).not.to.equal(name);
+    await page.goto(playground.toLink({ manifest: DEPLOYMENT }));
     await waitForResult(page, "Deployment shop");
-    await tab("Export").click();
-    const config = await editor("gatewright.yaml").inputValue();
-    expect(config).to.contain("enforcement: enforce").and.not.contain("warn").and.not.contain(name);
+    expect(await readName(page)).not.to.equal(name);
+  });
+
+  it("says that the Cluster tab's copy decides a deletion, and leads to it", async () => {
+    await page.goto(`${playground.url}#policy=protected-objects`);
+    const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: data, namespace: shop }";
+    await replaceText(editor("Manifest"), claim);
+    await waitForResult(page, /Denied: PersistentVolumeClaim data.*on the Cluster tab, and that copy decides/);
+    await button("Show the copy").click();
+    await replaceText(editor("Existing objects"), claim);
+    await waitForResult(page, 'persistentvolumeclaim "data" deleted');
   });
 
   it("exports required-resources without podTemplates, because a LimitRange's defaults only reach Pods", async () => {
@@ -275,6 +361,11 @@ describe("the playground page", () => {
     await editor("skippedNamespaces").fill("other, default");
     await waitForResult(page, "2 allowed");
     await page.getByRole("checkbox", { name: "run-as-nonroot" }).uncheck();
+    await page.getByRole("checkbox", { name: "run-as-nonroot" }).check();
+    expect(await editor("runAsUser").inputValue()).to.equal("77");
+    await page.getByRole("checkbox", { name: "run-as-nonroot" }).uncheck();
+    await page.reload();
+    await tab("Built-in policies").click();
     await page.getByRole("checkbox", { name: "run-as-nonroot" }).check();
     expect(await editor("runAsUser").inputValue()).to.equal("77");
   });

@@ -16,6 +16,8 @@ import { initialState, type State } from "./state.ts";
 
 const entries = [...(await readCatalog()), ...readRecipes()];
 
+const SERVER_NAME = "my-policies-0a1b2c";
+
 const PACKAGE_JSON = { name: "my-policies", type: "module", exports: { "./*": "./plugins/*.ts" } };
 
 /** Denies every request, with a message that shows what it has received and read. */
@@ -53,7 +55,7 @@ const toConfigMap = (value: string) => `apiVersion: v1\nkind: ConfigMap\nmetadat
 
 /** Writes the exported files, and runs the project's review in this process. */
 async function reviewInProject(state: State, response: SandboxResponse, scannerMock?: string): Promise<ReviewReport> {
-  const project = describeProject(state, response, "my-policies-000000");
+  const project = describeProject(state, response);
   const files = [...project.files, ...(scannerMock ? [{ path: "mock.js", text: scannerMock }] : [])];
   const reviewArguments = [...project.reviewArguments, ...(scannerMock ? ["--service=scanner=mock.js"] : [])];
   await using folder = await mkdtempDisposable(join(tmpdir(), "gatewright-export-"));
@@ -76,10 +78,8 @@ describe("an exported project", () => {
 
   /** Asserts that the project has the page's result, denials and patch for one object, and returns the page's result. */
   async function expectAgreement(changes: Partial<State>, label: string) {
-    const input = { ...initialState, ...changes };
-    // Choose the mode that the page uses by default, so that the export doesn't add warn mode.
-    const state = { ...input, webhook: `${input.webhook}enforcement: enforce\n` };
-    const response = await review(state);
+    const state = { ...initialState, ...changes };
+    const response = await review(state, SERVER_NAME);
     const shown = response.objects[0] ?? expect.fail(`${label}: ${JSON.stringify(response.issues)}`);
     const { objects } = await reviewInProject(state, response);
     const patch = shown.diffs.find(({ title }) => title === "Changes")?.patch ?? [];
@@ -123,17 +123,40 @@ describe("an exported project", () => {
     }
   });
 
-  it("only warns for built-in policies, in a webhook of their own beside an enforced plugin", async () => {
-    const state = { ...initialState, runsCode: true };
-    const response = await review(state);
-    const { objects } = await reviewInProject(state, response);
-    expect(objects[0]?.messages.map(({ plugin, enforcement }) => `${plugin} ${enforcement}`)).to.have.members([
-      "owner-label enforce",
-      "pod-security warn",
-      "no-latest-tag warn",
-    ]);
-    const { webhooks } = parseYaml(response.configFile ?? "") as { webhooks: Record<string, { enforcement?: string }> };
-    expect(Object.values(webhooks).map(({ enforcement }) => enforcement)).to.deep.equal(["warn", undefined]);
+  it("has one webhook with the page's settings, and the plugins in the page's order", async () => {
+    const { configFile = "" } = await review({ ...initialState, runsCode: true }, SERVER_NAME);
+    const plugins = [
+      "@gatewright/policies/pod-security",
+      "@gatewright/policies/no-latest-tag",
+      "my-policies/owner-label",
+    ];
+    expect(parseYaml(configFile)).to.deep.include({
+      deployment: { name: SERVER_NAME },
+      webhooks: {
+        [`${SERVER_NAME}.example.com`]: { podTemplates: "deny", plugins: plugins.map((plugin) => ({ plugin })) },
+      },
+    });
+  });
+
+  it("excludes the same namespace of its own as the page", async () => {
+    const { uncheckedReason } = await expectAgreement({ namespace: `${SERVER_NAME}-system` }, "own namespace");
+    expect(uncheckedReason).to.contain(`excludes the namespace ${SERVER_NAME}-system`);
+  });
+
+  it("doesn't read an option as an environment variable", async () => {
+    const code = `import { definePlugin } from "@gatewright/core";
+      export default definePlugin({
+        name: "say",
+        config: { type: "object", additionalProperties: false, properties: { text: { type: "string" } } },
+        validate: { on: { "apps/v1/deployments": ["CREATE"] }, handle: (_, { config, deny }) => deny(config.text) },
+      });`;
+    const text = `\${TEAM:-a} $\${b} \${c`;
+    const { findings } = await expectAgreement({ policies: {}, code, runsCode: true, config: { text } }, text);
+    expect(findings[0]?.message).to.equal(text);
+  });
+
+  it("tells users to check existing workloads before they enforce", async () => {
+    expect(describeProject(initialState, await review(initialState)).command).to.contain("gatewright review --cluster");
   });
 
   describe("with a plugin that declares a service", () => {
@@ -179,10 +202,28 @@ describe("an exported project", () => {
       const state = toState("validate", { manifest: toPod("a:1") });
       const response = await review(state);
       expect(response.configFile).to.contain("url: https://scanner.invalid");
-      expect(describeProject(state, response, "a").notes.at(-1)).to.contain("Replace each url under services");
+      expect(describeProject(state, response).notes.at(-1)).to.contain("Replace each url under services");
       const { objects } = await reviewInProject(state, response, "export default () => true;");
       expect(objects[0]?.messages.map(({ message }) => message)).to.deep.equal(["failed the scan"]);
     });
+  });
+
+  it("points to the existing object that a deletion reviews, and not to its namesakes", async () => {
+    const stored = toConfigMap("old").replace("name: a", "name: a, namespace: default");
+    const namesakes = [
+      stored.replace("default", "other"),
+      stored.replace("ConfigMap", "Secret").replace("old", "b2xk"),
+    ];
+    const code = ECHO_PLUGIN.replace("oldObject?.data]))", 'oldObject?.data]), { field: "data.a" })');
+    const state = { manifest: toConfigMap("new"), policies: {}, code, runsCode: true, command: "delete" } as const;
+    const shown = await expectAgreement(
+      { ...state, existing: [`# Stored\n${stored}`, ...namesakes].join("---\n") },
+      "",
+    );
+    expect(shown.existing).to.deep.equal({ operation: "DELETE", line: 2 });
+    expect(shown.findings[0]).to.include({ existingLine: 6 }).and.not.have.property("manifestLine");
+    expect(shown.lines.at(-1)?.afterKey).to.equal(": old");
+    expect(await expectAgreement({ ...state, existing: namesakes.join("---\n") }, "")).not.to.have.property("existing");
   });
 
   for (const [label, changes] of Object.entries<Partial<State>>({
@@ -197,7 +238,10 @@ describe("an exported project", () => {
   })) {
     it(`repeats the page's request for ${label}`, async () => {
       const state = { manifest: toConfigMap("new"), policies: {}, code: ECHO_PLUGIN, runsCode: true, ...changes };
-      expect((await expectAgreement(state, label)).result).to.equal("denied");
+      const { result, existing } = await expectAgreement(state, label);
+      expect(result).to.equal("denied");
+      const operation = state.command === "delete" ? "DELETE" : "UPDATE";
+      expect(existing).to.deep.equal(state.existing ? { operation, line: 1 } : undefined);
     });
   }
 });

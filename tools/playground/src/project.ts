@@ -3,18 +3,20 @@ import { shellQuote } from "@gatewright/core/diagnostics";
 import { getModuleName } from "./catalog.ts";
 import type { SandboxResponse } from "./messages.ts";
 import { getNamespace, getUserInfo } from "./request.ts";
-import { SERVER_NAME, type State } from "./state.ts";
+import type { State } from "./state.ts";
 
 /** Matches what a terminal interprets in pasted text, such as a tab or Ctrl-C. */
 const CONTROL_CHARACTER = /[^\P{Cc}\n]/u;
 
 const MANIFEST = "samples/playground.yaml";
 
-const WARN_MODE_NOTE =
-  "The built-in policies start in warn mode, so the review reports what they would deny or change as warnings, and fails.";
 const PERMISSIONS_NOTE = "Only a cluster can answer can(), so the review's result is unknown if the plugin calls it.";
 const SERVICES_NOTE =
   "Replace each url under services in gatewright.yaml, which is a placeholder. Until then, calls to the service fail.";
+
+const BEFORE_ENFORCING = `An enforcing server also denies the replacement Pods of existing workloads that violate a policy. Before you deploy one,
+run \`npx --no-install gatewright review --cluster\`, and fix what it lists. With \`enforcement: warn\` on the webhook in
+\`gatewright.yaml\`, users only get warnings.`;
 
 // until-release
 export const REQUIREMENTS = "Run it in a clone of Gatewright, with bash or zsh.";
@@ -50,18 +52,11 @@ export interface Project {
   readonly command: string;
 }
 
-/** Returns a `deployment.name` that no other project has. */
-export function createServerName(): string {
-  const suffix = Array.from(crypto.getRandomValues(new Uint8Array(3)), (byte) => byte.toString(16).padStart(2, "0"));
-  return `my-policies-${suffix.join("")}`;
-}
-
 /** Returns a project with the page's policies and plugin, whose `npm run review` repeats the page's request. */
-export function describeProject(state: State, response: SandboxResponse, serverName: string): Project {
-  const { configFile = "", plugin, addsWarnMode } = response;
-  const config = configFile.replaceAll(SERVER_NAME, serverName);
+export function describeProject(state: State, response: SandboxResponse): Project {
+  const { configFile = "", plugin } = response;
   const files: ProjectFile[] = [
-    { path: "gatewright.yaml", text: config, description: "The server and webhook configuration", isShown: true },
+    { path: "gatewright.yaml", text: configFile, description: "The server and webhook configuration", isShown: true },
   ];
   if (plugin !== undefined) {
     // The plugin can forge the response, so don't let its name leave the folder.
@@ -70,10 +65,10 @@ export function describeProject(state: State, response: SandboxResponse, serverN
   }
   const review = describeReview(state, response);
   files.push(...review.files);
-  const notes = addsWarnMode ? [WARN_MODE_NOTE] : [];
+  const notes: string[] = [];
   if (plugin !== undefined && /\bcan\(/.test(state.code)) notes.push(PERMISSIONS_NOTE);
   if (plugin?.hasServices) notes.push(SERVICES_NOTE);
-  const readme = { path: "README.md", text: toReadme(files, notes, response) };
+  const readme = { path: "README.md", text: toReadme(files, notes) };
 
   // Reduce a module such as `@gatewright/policies/no-latest-tag` to its package.
   const packages = Object.keys(state.policies).map((name) => getModuleName(name).split("/", 2).join("/"));
@@ -90,10 +85,7 @@ export function describeProject(state: State, response: SandboxResponse, serverN
 }
 
 /** Returns the input files and the arguments that give `gatewright review` the page's cluster, user and operation. */
-function describeReview(
-  state: State,
-  { namespaceFile, addsWarnMode }: SandboxResponse,
-): Pick<Project, "files" | "reviewArguments"> {
+function describeReview(state: State, { namespaceFile }: SandboxResponse): Pick<Project, "files" | "reviewArguments"> {
   const files: ProjectFile[] = [
     { path: MANIFEST, text: state.manifest, description: `The objects to ${state.command}` },
   ];
@@ -111,7 +103,6 @@ function describeReview(
   if (userInfo !== undefined) {
     reviewArguments.push(`--as=${userInfo.username}`, ...userInfo.groups.map((group) => `--as-group=${group}`));
   }
-  if (addsWarnMode) reviewArguments.push("--fail-on=warning");
 
   const clusterFiles = [
     { path: "existing.yaml", text: state.existing, description: "The objects that exist in the cluster" },
@@ -121,10 +112,7 @@ function describeReview(
   return { files: [...files, ...clusterFiles], reviewArguments };
 }
 
-function toReadme(files: readonly ProjectFile[], notes: readonly string[], { addsWarnMode }: SandboxResponse): string {
-  const enforcing =
-    "To enforce the built-in policies, remove `enforcement: warn` from `gatewright.yaml` once\n" +
-    "`npx --no-install gatewright review --cluster` lists no violations.";
+function toReadme(files: readonly ProjectFile[], notes: readonly string[]): string {
   return [
     "# my-policies",
     "This project was exported from the playground of [Gatewright](node_modules/gatewright/README.md).",
@@ -135,7 +123,7 @@ function toReadme(files: readonly ProjectFile[], notes: readonly string[], { add
       "\n",
     ),
     "## Deploying to a cluster",
-    ...(addsWarnMode ? [enforcing] : []),
+    BEFORE_ENFORCING,
     NEXT_STEPS,
   ].join("\n\n");
 }

@@ -30,9 +30,13 @@ export interface State {
 }
 
 export const WEBHOOK_NAME = "policies.example.com";
-/** The name of the simulated server. Each export replaces it with a unique one. */
-export const SERVER_NAME = "my-policies-3f9a1c";
 const MAX_FRAGMENT_LENGTH = 1_000_000;
+
+/** Returns a `deployment.name` that no other project has. */
+export function createServerName(): string {
+  const suffix = Array.from(crypto.getRandomValues(new Uint8Array(3)), (byte) => byte.toString(16).padStart(2, "0"));
+  return `my-policies-${suffix.join("")}`;
+}
 
 export const initialState: State = {
   manifest: `apiVersion: apps/v1
@@ -102,7 +106,16 @@ export function parseState(encoded: string, policyNames: readonly string[]): Sta
   if (encoded.length > MAX_FRAGMENT_LENGTH) throw new Error("the state is too long");
   const binary = atob(encoded.replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
-  const state = { ...initialState, ...JSON.parse(new TextDecoder().decode(bytes)) } as State;
+  return validateState(JSON.parse(new TextDecoder().decode(bytes)) as object, policyNames);
+}
+
+/**
+ * Returns a state with the initial values for its missing fields.
+ *
+ * @throws Error if the fields are not those of a state
+ */
+export function validateState(fields: object, policyNames: readonly string[]): State {
+  const state = { ...initialState, ...fields };
   const isValid =
     Object.entries(initialState).every(([key, value]) => typeof state[key as keyof State] === typeof value) &&
     ["apply", "delete"].includes(state.command) &&

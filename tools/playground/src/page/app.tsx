@@ -3,6 +3,7 @@ import type { Issue, SandboxResponse } from "../messages.ts";
 import { initialState } from "../state.ts";
 import { getLink } from "./draft.ts";
 import type { Mark } from "./editor.ts";
+import { EnforcementSelect } from "./enforcement/enforcement-select.tsx";
 import type { ExportProject } from "./export-project.tsx";
 import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
 import { DocsLink, Examples, TABS, type Tab, TabPanel, Tabs } from "./navigation.tsx";
@@ -23,9 +24,8 @@ function listMarks(response: SandboxResponse | undefined, source: Issue["source"
   const { issues = [], objects = [] } = response ?? {};
   const findingMarks = objects
     .flatMap(({ findings }) => findings)
-    .map(({ manifestLine, codeLine, kind, enforcement }) => ({
-      // Findings point only into the manifest and the plugin, so other editors get no line.
-      line: { manifest: manifestLine, code: codeLine }[source as string],
+    .map(({ manifestLine, existingLine, codeLine, kind, enforcement }) => ({
+      line: { manifest: manifestLine, existing: existingLine, code: codeLine }[source as string],
       isWarning: kind === "warning" || enforcement !== undefined,
     }));
   const marks = [...issues.filter((issue) => issue.source === source), ...findingMarks];
@@ -84,7 +84,7 @@ function PluginTab({ session }: { session: Session }) {
 }
 
 function ExportTab({ session }: { session: Session }) {
-  const { state, runsCode, response, tab, goTo } = session;
+  const { state, runsCode, review, tab, goTo } = session;
   return (
     <>
       {!runsCode && state.code !== initialState.code && (
@@ -95,13 +95,13 @@ function ExportTab({ session }: { session: Session }) {
           </button>
         </p>
       )}
-      {tab === "export" && response && <LazyExportProject state={state} response={response} link={getLink(state)} />}
+      {tab === "export" && <LazyExportProject review={review} link={getLink(state)} />}
     </>
   );
 }
 
 function Output({ session, opened }: { session: Session; opened: OpenedLink }) {
-  const { state, isUntrusted, runsCode, plugin, response, isReviewing, goTo } = session;
+  const { state, isEdited, isUntrusted, runsCode, plugin, response, isReviewing, change, goTo } = session;
   const activePlugins = Object.keys(state.policies);
   if (runsCode) activePlugins.push(plugin?.name ?? "your plugin");
   return (
@@ -112,18 +112,19 @@ function Output({ session, opened }: { session: Session; opened: OpenedLink }) {
           <span role="status">{response ? summarize(response) : "Reviewing…"}</span>
         </h2>
         <small>{activePlugins.length === 0 ? "No policy is selected." : `Policies: ${activePlugins.join(", ")}`}</small>
+        <EnforcementSelect settings={state.webhook} onChange={(webhook) => change({ webhook })} />
       </header>
-      {opened.problem && state === opened.state && <p class="notice">{opened.problem}</p>}
+      {opened.problem && !isEdited && <p class="notice">{opened.problem}</p>}
       {isUntrusted && state.runsCode && <p class="notice">This result doesn't include the plugin from the link.</p>}
       {response && <Results response={response} state={state} goTo={goTo} />}
     </section>
   );
 }
 
-export function App({ opened, sandbox, isEmbedded }: SessionOptions) {
-  const session = useSession({ opened, sandbox, isEmbedded });
-  const { state, entries, example, tab, setTab, change, openExample } = session;
-  const isLinkUnchanged = state === opened.state;
+export function App(options: SessionOptions) {
+  const { opened, isEmbedded } = options;
+  const session = useSession(options);
+  const { state, lastOptions, isEdited, entries, example, tab, setTab, change, openExample, discardEdits } = session;
   const tabs = (Object.keys(TABS) as Tab[]).filter((name) => !isEmbedded || name !== "export");
   const privacyNote = "Runs in your browser. Nothing is sent anywhere.";
 
@@ -149,7 +150,7 @@ export function App({ opened, sandbox, isEmbedded }: SessionOptions) {
             <PluginTab session={session} />
           </TabPanel>
           <TabPanel tab="config" selected={tab}>
-            <Policies state={state} change={change} catalog={entries.policies} />
+            <Policies state={state} change={change} catalog={entries.policies} lastOptions={lastOptions} />
           </TabPanel>
           <TabPanel tab="existing" selected={tab}>
             <RequestForm state={state} change={change} />
@@ -168,7 +169,10 @@ export function App({ opened, sandbox, isEmbedded }: SessionOptions) {
       {isEmbedded && (
         <footer>
           <small>{privacyNote}</small>
-          <a href={isLinkUnchanged ? location.pathname + location.hash : getLink(state)} target="_blank">
+          <button type="button" disabled={!isEdited} onClick={discardEdits}>
+            Reset the example
+          </button>
+          <a href={isEdited ? getLink(state) : location.pathname + location.hash} target="_blank">
             Open the full playground
           </a>
         </footer>

@@ -1,8 +1,7 @@
 import { useState } from "preact/hooks";
-import type { SandboxResponse } from "../messages.ts";
-import { createServerName, describeProject, REQUIREMENTS } from "../project.ts";
-import type { State } from "../state.ts";
+import { describeProject, REQUIREMENTS } from "../project.ts";
 import { DocsLink } from "./navigation.tsx";
+import type { Review } from "./session.ts";
 
 const MAX_TEXTAREA_ROWS = 20;
 /** Matches characters such as Ctrl-C, which a file from an untrusted link must not carry into a terminal. */
@@ -34,11 +33,34 @@ function Copyable({ title, help, text }: { title: string; help?: string; text: s
   );
 }
 
-/** The link, the files and the command for the reviewed state. */
-export function ExportProject({ state, response, link }: { state: State; response: SandboxResponse; link: string }) {
-  const [serverName] = useState(createServerName);
-  const { files, command, notes } = describeProject(state, response, serverName);
+/** The files and the command for a state and its response. */
+function ProjectFiles({ state, response }: Review) {
+  const { files, command, notes } = describeProject(state, response);
   const hasPlugins = response.plugin !== undefined || Object.keys(state.policies).length > 0;
+  if (response.configFile === undefined || !hasPlugins) {
+    return <p>To export a project, select at least one policy and fix all errors.</p>;
+  }
+  return (
+    <>
+      {files
+        .filter(({ isShown }) => isShown)
+        .map(({ path, text }) => (
+          <Copyable title={path} text={text.replaceAll(CONTROL_CHARACTERS, "")} />
+        ))}
+      <Copyable
+        title="Command"
+        help={["Creates a project with these files, and reviews your manifest.", ...notes, REQUIREMENTS].join(" ")}
+        text={command}
+      />
+      <p>
+        Next: <DocsLink page="docs/deploying.html">Install the project in a cluster</DocsLink>
+      </p>
+    </>
+  );
+}
+
+/** The link, and the project for the last review. */
+export function ExportProject({ review, link }: { review: Review | undefined; link: string }) {
   return (
     <>
       <Copyable
@@ -46,25 +68,7 @@ export function ExportProject({ state, response, link }: { state: State; respons
         help="The link contains all your input, after the #. Browsers do not send this part to a server."
         text={link}
       />
-      {response.configFile === undefined || !hasPlugins ? (
-        <p>To export a project, select at least one policy and fix all errors.</p>
-      ) : (
-        <>
-          {files
-            .filter(({ isShown }) => isShown)
-            .map(({ path, text }) => (
-              <Copyable title={path} text={text.replaceAll(CONTROL_CHARACTERS, "")} />
-            ))}
-          <Copyable
-            title="Command"
-            help={["Creates a project with these files, and reviews your manifest.", ...notes, REQUIREMENTS].join(" ")}
-            text={command}
-          />
-          <p>
-            Next: <DocsLink page="docs/deploying.html">Install the project in a cluster</DocsLink>
-          </p>
-        </>
-      )}
+      {review && <ProjectFiles {...review} />}
     </>
   );
 }

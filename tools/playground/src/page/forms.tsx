@@ -1,4 +1,4 @@
-import { useId, useRef } from "preact/hooks";
+import { useId } from "preact/hooks";
 import { type Entry, getDocsPage } from "../catalog.ts";
 import type { Schema } from "../messages.ts";
 import type { ConfigTexts, State } from "../state.ts";
@@ -104,16 +104,15 @@ export function Policies({
   state: { policies, webhook },
   change,
   catalog,
-}: StateProps & { catalog: readonly Entry[] }) {
-  // The last texts of every policy that has been selected, so that selecting it again restores them.
-  const lastTexts = Object.assign(useRef<Record<string, ConfigTexts>>({}).current, policies);
+  lastOptions,
+}: StateProps & { catalog: readonly Entry[]; lastOptions: State["policies"] }) {
   return (
     <>
       <ul class="policies">
         {catalog.map(({ name, description, schema, state: exampleState }) => {
           // `texts` is undefined unless the policy is selected. The first selection has the example's configuration.
           const { [name]: texts, ...otherPolicies } = policies;
-          const nextTexts = lastTexts[name] ?? exampleState.policies?.[name] ?? {};
+          const nextTexts = lastOptions[name] ?? exampleState.policies?.[name] ?? {};
           const toggle = () => change({ policies: texts ? otherPolicies : { ...policies, [name]: nextTexts } });
           return (
             <li>
@@ -140,7 +139,7 @@ export function Policies({
         schema={{
           type: "object",
           description:
-            "`podTemplates: deny` also denies workloads whose Pods would be denied. With `enforcement: warn`, users only get warnings.",
+            "`podTemplates: deny` also denies workloads whose Pods would be denied. The Enforcement menu above the result shows and changes `enforcement`.",
         }}
         text={webhook}
         onChange={(text) => change({ webhook: text })}

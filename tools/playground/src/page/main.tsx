@@ -1,6 +1,6 @@
 import { render } from "preact";
 import { App } from "./app.tsx";
-import { restoreDraft } from "./draft.ts";
+import { getServerName, loadDraft, loadEmbeddedDraft, restoreDraft } from "./draft.ts";
 import { openLink } from "./open-link.ts";
 import { Sandbox } from "./sandbox.ts";
 import { followSiteTheme } from "./theme.ts";
@@ -16,8 +16,10 @@ async function showCurrentLink(): Promise<void> {
   // The user has opened another link in the meantime, which a later call shows.
   if (hash !== location.hash) return;
   sandbox.reset();
+  const restored = isEmbedded ? loadEmbeddedDraft(hash) : loadDraft();
+  const options = { opened, hash, restored, serverName: getServerName(), sandbox, isEmbedded };
   // A new key remounts the app, so that no state, such as the user's consent, carries over from the previous link.
-  render(<App key={++appKey} opened={opened} sandbox={sandbox} isEmbedded={isEmbedded} />, document.body);
+  render(<App key={++appKey} {...options} />, document.body);
 }
 
 followSiteTheme();

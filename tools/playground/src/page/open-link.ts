@@ -47,13 +47,11 @@ export async function openLink(hash: string): Promise<OpenedLink> {
   }
 }
 
-/** Opens an encoded state. Its code is trusted if the user wrote or approved it, or if it ships with the playground. */
+/** Opens an encoded state. Its code is trusted only if it ships with the playground. */
 async function openState(encoded: string): Promise<OpenedLink> {
   const policyNames = catalog.map(({ name }) => name);
   const state = parseState(encoded, policyNames);
   const isTrusted =
-    state.code === history.state?.ownCode ||
-    state.code === initialState.code ||
-    (await loadRecipes()).some((recipe) => recipe.state.code === state.code);
+    state.code === initialState.code || (await loadRecipes()).some((recipe) => recipe.state.code === state.code);
   return { state, isUntrusted: !isTrusted };
 }

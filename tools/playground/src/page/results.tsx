@@ -105,12 +105,31 @@ function IssueList({ issues, goTo }: { issues: readonly Issue[]; goTo: GoTo }) {
   );
 }
 
+const EXISTING_NOTES = {
+  UPDATE:
+    "This object exists on the Cluster tab, so the request is an update of that copy. Fields that the manifest omits, such as labels, can keep their values from there.",
+  DELETE:
+    "This object exists on the Cluster tab, and that copy decides: a deletion reviews the stored object, and the manifest only names it.",
+};
+
 function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
-  const { findings, lines, diffs } = object;
+  const { findings, lines, diffs, existing } = object;
   const getFinding = (field: string) => findings.find((finding) => finding.field === field);
   const codeLine = findings.find((finding) => finding.codeLine)?.codeLine;
+  const editField = (field: string) => {
+    const { existingLine, manifestLine = 1 } = getFinding(field) ?? {};
+    goTo(existingLine === undefined ? "manifest" : "existing", existingLine ?? manifestLine);
+  };
   return (
     <>
+      {existing && (
+        <p class="notice existing">
+          {EXISTING_NOTES[existing.operation]}
+          <button type="button" onClick={() => goTo("existing", existing.line)}>
+            Show the copy
+          </button>
+        </p>
+      )}
       {object.uncheckedReason && <p>{shorten(object.uncheckedReason)}</p>}
       {object.exemption && <p>{shorten(object.exemption)}</p>}
       <Findings findings={findings.filter(({ field }) => !field)} />
@@ -124,7 +143,7 @@ function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
           lines={lines}
           findings={findings}
           findLineIndex={(field) => getFinding(field)?.lineIndex ?? 0}
-          onEdit={(field) => goTo("manifest", getFinding(field)?.manifestLine ?? 1)}
+          onEdit={editField}
         />
       )}
       {diffs.map(({ title, hunks, patch }) => (

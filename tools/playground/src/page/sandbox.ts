@@ -1,6 +1,5 @@
 /** Sends the state to the worker in `sandbox.html`, and terminates the worker if it takes too long. */
 import { NEEDS_LIBRARIES, type SandboxRequest, type SandboxResponse, STOP_WORKER } from "../messages.ts";
-import type { State } from "../state.ts";
 
 const TIMEOUT_SECONDS = 5;
 /** After this long, a newer review cancels the running one, so that fixing an infinite loop takes effect quickly. */
@@ -22,7 +21,7 @@ function toFailure(message: string): SandboxResponse {
 export class Sandbox {
   readonly #frame = document.createElement("iframe");
   readonly #loaded = new Promise((resolve) => this.#frame.addEventListener("load", resolve));
-  #queued: { state: State; onResponse: (response: SandboxResponse) => void } | undefined;
+  #queued: { request: SandboxRequest; onResponse: (response: SandboxResponse) => void } | undefined;
   #isBusy = false;
   #stopWorker: (() => void) | undefined;
 
@@ -34,8 +33,8 @@ export class Sandbox {
   }
 
   /** Queues a review, replacing any that hasn't started yet. */
-  review(state: State, onResponse: (response: SandboxResponse) => void): void {
-    this.#queued = { state, onResponse };
+  review(request: SandboxRequest, onResponse: (response: SandboxResponse) => void): void {
+    this.#queued = { request, onResponse };
     if (!this.#isBusy) void this.#drainQueue();
   }
 
@@ -69,8 +68,8 @@ export class Sandbox {
   }
 
   /** Sends a review, and sends it again with the libraries if the worker asks for them. */
-  async #runReview(state: State): Promise<SandboxResponse | undefined> {
-    const first = await this.#send({ state });
+  async #runReview(request: SandboxRequest): Promise<SandboxResponse | undefined> {
+    const first = await this.#send(request);
     if (first !== NEEDS_LIBRARIES) return first;
     // Import lazily, so that the libraries are only downloaded for a plugin that needs them.
     const libraries = await import("bundled:libraries").catch(() => undefined);
@@ -79,7 +78,7 @@ export class Sandbox {
     }
     // Skip this review if a newer one was queued during the download.
     if (this.#queued !== undefined) return undefined;
-    const second = await this.#send({ state, libraries: libraries.default });
+    const second = await this.#send({ ...request, libraries: libraries.default });
     // The worker has the libraries now, so only a plugin can have forged another request for them.
     return second === NEEDS_LIBRARIES ? toFailure(CORRUPTED_MESSAGE) : second;
   }
@@ -88,9 +87,9 @@ export class Sandbox {
     this.#isBusy = true;
     await this.#loaded;
     while (this.#queued !== undefined) {
-      const { state, onResponse } = this.#queued;
+      const { request, onResponse } = this.#queued;
       this.#queued = undefined;
-      const response = await this.#runReview(state);
+      const response = await this.#runReview(request);
       if (response !== undefined) onResponse(response);
     }
     this.#isBusy = false;

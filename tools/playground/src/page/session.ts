@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { Entry } from "../catalog.ts";
 import type { SandboxResponse } from "../messages.ts";
 import type { State } from "../state.ts";
-import { saveDraft, stashDraft } from "./draft.ts";
+import { type Draft, saveDraft, saveEmbeddedDraft, stashDraft } from "./draft.ts";
 import type { Tab } from "./navigation.tsx";
 import { loadExamples, type OpenedLink } from "./open-link.ts";
 import type { GoTo } from "./results.tsx";
@@ -14,26 +14,36 @@ const SAVE_AFTER_MS = 350;
 
 export interface SessionOptions {
   opened: OpenedLink;
+  /** The fragment of the opened link. */
+  hash: string;
+  /** The user's changes to this link, from before a reload. */
+  restored: Draft | undefined;
+  serverName: string;
   sandbox: Sandbox;
   isEmbedded: boolean;
 }
 
 export type Session = ReturnType<typeof useSession>;
 
+/** A state with the worker's response for it. */
+export interface Review {
+  readonly state: State;
+  readonly response: SandboxResponse;
+}
+
 /** Reviews the state in the sandbox whenever it changes. */
-function useReview({ opened, sandbox }: SessionOptions, state: State, runsCode: boolean) {
-  const [response, setResponse] = useState(opened.response);
-  const [reviewedState, setReviewedState] = useState<State>();
+function useReview({ opened, restored, serverName, sandbox }: SessionOptions, state: State, runsCode: boolean) {
+  const [review, setReview] = useState<Review>();
   const [plugin, setPlugin] = useState<SandboxResponse["plugin"]>();
   useLayoutEffect(() => {
-    sandbox.review({ ...state, runsCode }, (next) => {
-      setResponse(next);
-      setReviewedState(state);
+    sandbox.review({ state: { ...state, runsCode }, serverName }, (response) => {
+      setReview({ state, response });
       // Keep the plugin's form on screen while its code has an error.
-      if (next.plugin !== undefined || !runsCode) setPlugin(next.plugin);
+      if (response.plugin !== undefined || !runsCode) setPlugin(response.plugin);
     });
   }, [state, runsCode]);
-  return { response, plugin, isReviewing: reviewedState !== state, hasWorker: reviewedState !== undefined };
+  const response = review?.response ?? (restored ? undefined : opened.response);
+  return { review, response, plugin, isReviewing: review?.state !== state, hasWorker: review !== undefined };
 }
 
 /** Loads the full list of examples once the worker is running, so that the download doesn't delay its startup. */
@@ -45,31 +55,39 @@ function useEntries(hasWorker: boolean) {
   return entries;
 }
 
-function useAutosave({ opened, isEmbedded }: SessionOptions, state: State, isUntrusted: boolean): void {
+/** @param draft - undefined while the input is that of the link */
+function useAutosave({ hash: openedHash, isEmbedded }: SessionOptions, draft: Draft | undefined): void {
   useLayoutEffect(() => {
-    if (isEmbedded) return undefined;
-    const isEdited = state !== opened.state;
+    if (isEmbedded) {
+      saveEmbeddedDraft(openedHash, draft);
+      return undefined;
+    }
     const { hash } = location;
     // Don't overwrite a link that the user has opened in the meantime.
-    const save = () => isEdited && hash === location.hash && saveDraft(state, isUntrusted);
+    const save = () => draft && hash === location.hash && saveDraft(draft);
     const timer = setTimeout(save, SAVE_AFTER_MS);
-    const stash = () => stashDraft(isEdited ? { state, isUntrusted } : null);
+    const stash = () => stashDraft(draft);
     addEventListener("pagehide", stash);
     return () => {
       clearTimeout(timer);
       removeEventListener("pagehide", stash);
     };
-  }, [state, isUntrusted]);
+  }, [draft]);
+}
+
+function withChanges({ state, isUntrusted, lastOptions }: Draft, changes: Partial<State>): Draft {
+  return { state: { ...state, ...changes }, isUntrusted, lastOptions: { ...lastOptions, ...state.policies } };
 }
 
 /** Holds the user's input and its review, and returns them with the actions that change them. */
 export function useSession(options: SessionOptions) {
-  const { opened, sandbox } = options;
-  const [state, setState] = useState(opened.state);
-  // Whether the code came from a link, and mustn't run until the user agrees.
-  const [isUntrusted, setIsUntrusted] = useState(opened.isUntrusted);
+  const { opened, restored, sandbox } = options;
+  const original: Draft = { state: opened.state, isUntrusted: opened.isUntrusted, lastOptions: {} };
+  const [edited, setEdited] = useState(restored);
+  const draft = edited ?? original;
+  const { state, isUntrusted } = draft;
   // The key of the selected example. Empty once the user has changed it.
-  const [example, setExample] = useState(opened.example ?? "");
+  const [example, setExample] = useState(restored ? "" : (opened.example ?? ""));
   const [tab, setTab] = useState<Tab>(state.runsCode ? "code" : "manifest");
   // The editor and the line that get the cursor.
   const [target, setTarget] = useState<{ source: string; line: number }>();
@@ -77,10 +95,10 @@ export function useSession(options: SessionOptions) {
   const runsCode = state.runsCode && !isUntrusted;
   const review = useReview(options, state, runsCode);
   const entries = useEntries(review.hasWorker);
-  useAutosave(options, state, isUntrusted);
+  useAutosave(options, edited);
 
   const change = (changes: Partial<State>) => {
-    setState((old) => ({ ...old, ...changes }));
+    setEdited((old = original) => withChanges(old, changes));
     setExample("");
   };
   const openExample = (key: string, changes: Partial<State>) => {
@@ -88,17 +106,15 @@ export function useSession(options: SessionOptions) {
     // Discard whatever the previous plugin has changed or started in the worker.
     if (runsCode) sandbox.reset();
     // Save the user's work in the current history entry first, so that Back restores it.
-    saveDraft(state, isUntrusted);
-    history.pushState(null, "");
-    saveDraft({ ...state, ...changes }, isUntrusted && !replacesCode);
-    change(changes);
+    saveDraft(draft);
+    history.pushState(history.state, "");
+    const next = { ...withChanges(draft, changes), isUntrusted: isUntrusted && !replacesCode };
+    saveDraft(next);
+    setEdited(next);
     setExample(key);
     setTarget(undefined);
-    if (isUntrusted && replacesCode) {
-      setIsUntrusted(false);
-      // Remount the editor to clear its history. Otherwise, undo would restore the untrusted code and run it.
-      setCodeEditorKey(codeEditorKey + 1);
-    }
+    // Remount the editor to clear its history. Otherwise, undo would restore the untrusted code and run it.
+    if (isUntrusted && replacesCode) setCodeEditorKey(codeEditorKey + 1);
     setTab(replacesCode ? "code" : "manifest");
   };
   const goTo: GoTo = (source, line) => {
@@ -106,15 +122,19 @@ export function useSession(options: SessionOptions) {
     setTarget({ source, line });
   };
   const trustCode = () => {
-    setIsUntrusted(false);
-    change({ runsCode: true });
+    setEdited({ ...withChanges(draft, { runsCode: true }), isUntrusted: false });
     goTo("code", 1);
+  };
+  const discardEdits = () => {
+    if (runsCode) sandbox.reset();
+    setEdited(undefined);
+    setTarget(undefined);
   };
 
   return {
     ...review,
-    state,
-    isUntrusted,
+    ...draft,
+    isEdited: edited !== undefined,
     runsCode,
     entries,
     example,
@@ -126,5 +146,6 @@ export function useSession(options: SessionOptions) {
     openExample,
     goTo,
     trustCode,
+    discardEdits,
   };
 }

@@ -8,6 +8,6 @@ import { reviewState } from "./review-state.ts";
 
 loadLibraries(libraries);
 
-export default async function review(state: State): Promise<SandboxResponse> {
-  return { ...(await reviewState(state)), logs: takeLogs() };
+export default async function review(state: State, serverName = "my-policies"): Promise<SandboxResponse> {
+  return { ...(await reviewState(state, serverName)), logs: takeLogs() };
 }

@@ -25,14 +25,24 @@ const RESULTS = { allowed: "allowed", denied: "denied", failed: "error", uncheck
 /** Returns the webhook calls that a real cluster would definitely make. */
 const listCertainCalls = ({ calls }: Admission) => calls.filter(({ uncertainty }) => uncertainty === undefined);
 
+/** The documents from which a request was made. */
+interface Documents {
+  readonly manifest: SourceObject;
+  /** The object on the Cluster tab that the request updates or deletes. */
+  readonly existing: SourceObject | undefined;
+}
+
+const getLine = ({ locate }: SourceObject, pointer: string) => locate?.(pointer)?.line ?? 1;
+
 export function toResult(
-  source: SourceObject,
+  documents: Documents,
   subject: Subject,
   review: SubjectReview,
   webhooks: Readonly<Record<string, WebhookOptions>>,
 ): ObjectResult {
   const { request, validationError } = subject;
   const { verdict, patch } = review;
+  const operation = request.operation === "DELETE" ? "DELETE" : "UPDATE";
   const name = request.name ?? request.object?.metadata?.generateName ?? "";
   const response = validationError ? `error: ${validationError.message}` : formatResponse(request, name, review);
   const podDenials = listPodDenials(review, webhooks);
@@ -43,7 +53,8 @@ export function toResult(
     title: `${request.kind.kind} ${name}`,
     result,
     ...(result === "unchecked" && { uncheckedReason: "The result depends on something that only a cluster knows." }),
-    ...locateFindings(findings, source, subject),
+    ...(documents.existing && { existing: { operation, line: getLine(documents.existing, "") } }),
+    ...locateFindings(findings, documents, subject),
     diffs: verdict === "allowed" ? listDiffs(request, review) : [],
     output: verdict === "unchecked" ? [] : [...formatWarnings(request, listCertainCalls(review)), response],
   };
@@ -62,13 +73,17 @@ function listFindings({ validationError, invalidField = "kind" }: Subject, revie
 /** Adds line numbers to the findings that name a field, and returns the YAML lines that `lineIndex` refers to. */
 function locateFindings(
   findings: readonly Finding[],
-  source: SourceObject,
-  { locate }: Subject,
+  { manifest, existing }: Documents,
+  { request, locate }: Subject,
 ): Pick<ObjectResult, "findings" | "lines"> {
-  const yaml = findings.some(({ field }) => field) ? toYamlLines(source.object) : undefined;
+  // Plugins get the stored object for a deletion, so its fields are those that they name.
+  const deleted = request.operation === "DELETE" ? existing : undefined;
+  const yaml = findings.some(({ field }) => field) ? toYamlLines((deleted ?? manifest).object) : undefined;
   const located = findings.map(({ field, ...finding }) => {
     if (!field || yaml === undefined) return finding;
-    return { ...finding, field, manifestLine: locate(toPointer(field)).line, lineIndex: yaml.findLineIndex(field) };
+    const pointer = toPointer(field);
+    const line = deleted ? { existingLine: getLine(deleted, pointer) } : { manifestLine: locate(pointer).line };
+    return { ...finding, field, ...line, lineIndex: yaml.findLineIndex(field) };
   });
   return { findings: located, lines: yaml?.lines ?? [] };
 }

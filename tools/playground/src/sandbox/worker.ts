@@ -21,7 +21,7 @@ globalThis.fetch = (...args) => {
 
 addEventListener("message", ({ data, ports: [port] }: MessageEvent<SandboxRequest>) => {
   if (data.libraries !== undefined) loadLibraries(data.libraries);
-  void reviewState(data.state)
+  void reviewState(data.state, data.serverName)
     .catch((error): SandboxResponse => ({ issues: toIssues("review", error), objects: [], notes: [] }))
     .then((response) => {
       const text = JSON.stringify({ ...response, logs: takeLogs() });
