@@ -37,10 +37,10 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
         store,
         port,
         getState: () => ({ plugins }),
-        async explain(request) {
-          // The simulator is large, and most servers never need it.
-          const { explainLocally } = await import("./server/explain-locally.ts");
-          return explainLocally(endpoints, options.cluster, request);
+        async getRegistration() {
+          // Most servers never need the code that registers webhooks.
+          const { getLocalRegistration } = await import("./server/local-registration.ts");
+          return getLocalRegistration(endpoints, options.cluster);
         },
         async replay(path, request) {
           const id = toReviewId(path, request.uid);

@@ -1,4 +1,5 @@
 import type { AdmissionRequest } from "@gatewright/core";
+import type { WebhookMatch } from "@gatewright/simulator";
 import type { RecordedReview } from "./recorded-review.ts";
 
 /**
@@ -7,9 +8,11 @@ import type { RecordedReview } from "./recorded-review.ts";
  *
  * - `GET /api/events`: one `InspectorEvent` per line, as JSON. The response never ends. It begins with the
  *   state and all recorded reviews.
+ * - `POST /api/edit` with an `EditRequest`: returns the edited `AdmissionRequest`, as a `Checked`.
  * - `POST /api/replay` with a `ReplayRequest`: reviews the request again as a dry run, and returns a `ReplayResult`.
  * - `POST /api/review` with a `ReviewRequest`: reviews any request as a dry run, and returns its `RecordedReview`.
  * - `POST /api/explain` with an `AdmissionRequest`: returns a list of `WebhookMatch`.
+ * - `POST /api/explain-manifest` with a `ManifestRequest`: returns an `Explanation`, as a `Checked`.
  * @internal
  */
 export type InspectorEvent =
@@ -44,6 +47,8 @@ export interface OmittedReviews {
 export interface ReplayRequest {
   /** `id` of the recorded review. */
   readonly id: string;
+  /** The page's copy of that review, in case the server no longer has it. */
+  readonly review?: RecordedReview;
   /** The changed request. Removed secrets stay `"(removed)"`. */
   readonly request: AdmissionRequest;
 }
@@ -58,4 +63,37 @@ export interface ReviewRequest {
 export interface ReplayResult {
   readonly before: RecordedReview;
   readonly after: RecordedReview;
+}
+
+/** The result for a text that the user has entered, or the reason why the text is invalid. */
+export type Checked<Result> = { readonly result: Result } | { readonly issue: InputIssue };
+
+export interface InputIssue {
+  readonly message: string;
+  /** The line in the YAML, starting at 1. Not set for an error in another input. */
+  readonly line?: number | undefined;
+}
+
+/** A recorded request, and the YAML that replaces its object. For a DELETE, that's the old object. */
+export interface EditRequest {
+  readonly request: AdmissionRequest;
+  readonly text: string;
+}
+
+/** A manifest as YAML, and how a user sends it to the API server. */
+export interface ManifestRequest {
+  readonly text: string;
+  readonly operation: AdmissionRequest["operation"];
+  /** Such as `pods/status` or `apps/v1/deployments/scale`. If it's empty, the kind decides. */
+  readonly resource: string;
+  readonly userInfo: AdmissionRequest["userInfo"];
+}
+
+/** Which webhooks the API server calls for a manifest. */
+export interface Explanation {
+  /** The request that the manifest results in, such as `CREATE v1/pods/eviction in the namespace shop`. */
+  readonly summary: string;
+  /** What the matches assume, as sentences. */
+  readonly assumptions: readonly string[];
+  readonly matches: readonly WebhookMatch[];
 }

@@ -1,14 +1,22 @@
 import { randomUUID } from "node:crypto";
 import type { AdmissionRequest } from "@gatewright/core";
-import type { WebhookMatch } from "@gatewright/simulator";
 import { Router } from "@koa/router";
 import type Koa from "koa";
 import readBody from "raw-body";
-import type { ReplayRequest, ReplayResult, ReviewRequest } from "../protocol/api.ts";
+import type {
+  Checked,
+  EditRequest,
+  ManifestRequest,
+  ReplayRequest,
+  ReplayResult,
+  ReviewRequest,
+} from "../protocol/api.ts";
 import type { RecordedReview } from "../protocol/recorded-review.ts";
+import { InputError } from "./manifests/input-error.ts";
+import type { Registration } from "./manifests/registration.ts";
 import type { ReviewStore } from "./review-store.ts";
 
-/** The recorded reviews, and the functions that review and explain the page's requests. @internal */
+/** The recorded reviews, and what the server needs to review and explain the page's requests. @internal */
 export interface RequestBackend {
   readonly store: ReviewStore;
   /**
@@ -17,12 +25,15 @@ export interface RequestBackend {
    * @param before - the recorded review whose request was changed
    */
   replay(path: string, request: AdmissionRequest, before?: RecordedReview): Promise<RecordedReview>;
-  /** Says which webhooks the API server would call for a request. */
-  explain(request: AdmissionRequest): Promise<readonly WebhookMatch[]>;
+  /** Returns the current webhooks, against which "Why not called?" matches a request. */
+  getRegistration(): Promise<Registration>;
 }
 
 /** Maximum size of a request body. Recorded reviews are smaller. */
 const MAX_BODY_BYTES = 4 * 2 ** 20;
+
+/** Loads the code that needs the simulator, which is large, and which most servers never use. */
+const loadManifests = () => import("./manifests/index.ts");
 
 /** Creates the routes that replay and explain requests. */
 export function createRequestRouter(options: RequestBackend): Router {
@@ -30,9 +41,18 @@ export function createRequestRouter(options: RequestBackend): Router {
   const api = new Router({ prefix: "/api" });
   const reviewAsDryRun = ({ path, request }: ReviewRequest, before?: RecordedReview) =>
     options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, before);
+  const withRegistration = async <Result>(use: (registration: Registration) => Promise<Result>) => {
+    const registration = await options.getRegistration();
+    return use(registration).finally(registration.close);
+  };
+  api.post("/edit", async (ctx) => {
+    const body = await readJson<EditRequest>(ctx);
+    const { editRequest } = await loadManifests();
+    ctx.body = await catchInputError(() => editRequest(body));
+  });
   api.post("/replay", async (ctx) => {
-    const { id, request } = await readJson<ReplayRequest>(ctx);
-    const before = store.get(id);
+    const { id, review, request } = await readJson<ReplayRequest>(ctx);
+    const before = store.get(id) ?? review;
     if (before === undefined) return ctx.throw(404, "this review is no longer recorded");
     const after = await reviewAsDryRun({ path: before.path, request }, before);
     ctx.body = { before, after } satisfies ReplayResult;
@@ -41,9 +61,25 @@ export function createRequestRouter(options: RequestBackend): Router {
     ctx.body = await reviewAsDryRun(await readJson<ReviewRequest>(ctx));
   });
   api.post("/explain", async (ctx) => {
-    ctx.body = await options.explain(await readJson<AdmissionRequest>(ctx));
+    const request = await readJson<AdmissionRequest>(ctx);
+    const { explainRecorded } = await loadManifests();
+    ctx.body = await withRegistration((registration) => explainRecorded(request, registration));
+  });
+  api.post("/explain-manifest", async (ctx) => {
+    const body = await readJson<ManifestRequest>(ctx);
+    const { explainManifest } = await loadManifests();
+    ctx.body = await catchInputError(() => withRegistration((registration) => explainManifest(body, registration)));
   });
   return api;
+}
+
+async function catchInputError<Result>(action: () => Result | Promise<Result>): Promise<Checked<Result>> {
+  try {
+    return { result: await action() };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { issue: { message: error.message, line: error.line } };
+  }
 }
 
 /** Reads the JSON text of a request. Responds with 413 if it is too large, and 400 if it is not a JSON object. */

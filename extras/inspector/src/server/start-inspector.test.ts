@@ -14,7 +14,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
       port: 0,
       token: "secret",
       getState: () => ({ plugins: [] }),
-      explain: async () => [],
+      getRegistration: async () => ({ configurations: [] }),
       async replay(path) {
         if (path !== deniedPod().path) throw new Error("the replica has ended");
         return deniedPod();
@@ -99,6 +99,13 @@ describe("startInspector(options): Promise<Inspector>", () => {
     expect(response).to.include({ status: 502, text: "the replica has ended" });
     const reviewed = await call("/api/review", {}, JSON.stringify({ path, request: given }));
     expect(JSON.parse(reviewed.text)).to.have.property("result", "denied");
+  });
+
+  it("replays a review that it no longer has from the page's copy", async () => {
+    const review = deniedPod({ id: "evicted" });
+    const body = { id: review.id, request: review.request };
+    expect((await call("/api/replay", {}, JSON.stringify(body))).status).to.equal(404);
+    expect((await call("/api/replay", {}, JSON.stringify({ ...body, review }))).status).to.equal(200);
   });
 
   it("sends hostile names as JSON on one line", async () => {
