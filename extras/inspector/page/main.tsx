@@ -1,9 +1,10 @@
 import { render } from "preact";
 import { useEffect, useMemo, useReducer, useRef, useState } from "preact/hooks";
 import type { InspectorState } from "../src/protocol/api.ts";
-import type { RecordedReview } from "../src/protocol/recorded-review.ts";
 import { ExplainObject } from "./details/explain.tsx";
 import { ReviewDetails } from "./details/review-details.tsx";
+import { DraftLinks } from "./drafts/draft-links.tsx";
+import { drafts } from "./drafts/use-form.ts";
 import { ReviewList } from "./list/review-list.tsx";
 import { type ConnectionStatus, followEvents, saveToken } from "./state/connection.ts";
 import { applyEvents, emptyModel } from "./state/model.ts";
@@ -57,7 +58,10 @@ function ExplainPage() {
   return (
     <>
       <h2>Why not called?</h2>
-      <p class="introduction">Finds the rule, selector or condition that excludes an object from each webhook.</p>
+      <p class="introduction">
+        Finds the rule, selector or condition that excludes an object from each webhook. It calls no webhook, so the
+        object lacks the changes of mutators.
+      </p>
       <ExplainObject />
     </>
   );
@@ -98,12 +102,17 @@ function useAnnouncement() {
   return { announcement, announce };
 }
 
+/** The draft that the user worked on last before a reload. */
+const lastDraft = drafts.list().at(-1);
+const firstView: View = lastDraft === undefined ? "list" : lastDraft.review ? "details" : "explain";
+
 function App() {
   const [model, dispatch] = useReducer(applyEvents, emptyModel);
   const [status, setStatus] = useState<ConnectionStatus>("connecting");
   // Holds the review rather than its ID, so that the details stay open after the server evicts it.
-  const [selected, setSelected] = useState<RecordedReview>();
-  const [view, setView] = useState<View>("list");
+  const [selected, setSelected] = useState(lastDraft?.review);
+  const [opensDraft, setOpensDraft] = useState(lastDraft?.review !== undefined);
+  const [view, setView] = useState(firstView);
   const { announcement, announce } = useAnnouncement();
   const list = useRef<HTMLUListElement>(null);
   const details = useRef<HTMLElement>(null);
@@ -129,13 +138,14 @@ function App() {
     if (selected) {
       return (
         <>
-          {status === "connected" && !reviews.has(selected.id) && (
-            <p class="problem">The server no longer has this review, and cannot replay it.</p>
+          {status === "connected" && server && !reviews.has(selected.id) && (
+            <p class="introduction">The server no longer has this review, but you can still replay it.</p>
           )}
           <ReviewDetails
             key={selected.id}
             review={selected}
             requestDenial={requestDenials.get(selected.id)}
+            opensDraft={opensDraft}
             announce={announce}
           />
         </>
@@ -171,6 +181,7 @@ function App() {
           selectedId={selected?.id}
           onSelect={(review) => {
             setSelected(review);
+            setOpensDraft(false);
             if (view === "explain") setView("list");
           }}
           onOpen={(options) => openView("details", options)}
@@ -186,6 +197,16 @@ function App() {
             <button type="button" class="back" onClick={showList}>
               ← Reviews
             </button>
+          )}
+          {server && (
+            <DraftLinks
+              isHidden={({ id }) => reviews.has(id) || (view !== "explain" && id === selected?.id)}
+              onOpen={(review) => {
+                setSelected(review);
+                setOpensDraft(true);
+                openView("details");
+              }}
+            />
           )}
           {renderDetails()}
         </section>

@@ -1,22 +1,28 @@
 import type { AdmissionRequest } from "@gatewright/core";
 import type { WebhookMatch } from "@gatewright/simulator";
 import { useEffect, useState } from "preact/hooks";
+import type { Explanation, ManifestRequest } from "../../src/protocol/api.ts";
+import type { FormValues } from "../drafts/draft-store.ts";
+import { postInput, toUserInfo } from "../drafts/form-values.ts";
+import { useForm } from "../drafts/use-form.ts";
 import { post } from "../state/connection.ts";
 import { RequestForm } from "./request-form.tsx";
 
-const exampleRequest: AdmissionRequest = {
-  uid: "",
-  kind: { group: "", version: "v1", kind: "Pod" },
-  resource: { group: "", version: "v1", resource: "pods" },
+const example: FormValues = {
+  text: `apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  namespace: default
+spec:
+  containers:
+    - name: web
+      image: nginx
+`,
+  user: "kubernetes-admin",
+  groups: "system:authenticated",
   operation: "CREATE",
-  userInfo: { username: "kubernetes-admin", groups: ["system:authenticated"] },
-  object: {
-    apiVersion: "v1",
-    kind: "Pod",
-    metadata: { name: "web", namespace: "default" },
-    spec: { containers: [{ name: "web", image: "nginx" }] },
-  },
-  oldObject: null,
+  resource: "",
 };
 
 const ANSWERS = { called: "Called", skipped: "Not called", rejected: "Rejects the request", unchecked: "Not checked" };
@@ -43,30 +49,38 @@ function Matches({ matches }: { matches: readonly WebhookMatch[] }) {
   );
 }
 
-const explain = (request: AdmissionRequest) => post<WebhookMatch[]>("api/explain", request);
-
 /** Explains why each webhook does or doesn't match a recorded request. */
 export function ExplainReview({ request }: { request: AdmissionRequest }) {
   const [matches, setMatches] = useState<readonly WebhookMatch[]>();
   const [errorMessage, setErrorMessage] = useState("");
   useEffect(() => {
-    explain(request).then(setMatches, (error: Error) => setErrorMessage(error.message));
+    post<WebhookMatch[]>("api/explain", request).then(setMatches, (error: Error) => setErrorMessage(error.message));
   }, [request]);
   if (errorMessage) return <p class="problem">{errorMessage}</p>;
   return matches && <Matches matches={matches} />;
 }
 
+function explainManifest(values: FormValues): Promise<Explanation> {
+  const { text, operation, resource } = values;
+  const body: ManifestRequest = { text, operation, resource, userInfo: toUserInfo(values, {}) };
+  return postInput("api/explain-manifest", body);
+}
+
 /** Explains why each webhook does or doesn't match an object that the user enters. */
 export function ExplainObject() {
-  const [matches, setMatches] = useState<readonly WebhookMatch[]>();
+  const form = useForm<Explanation>(undefined, example);
+  const { result } = form;
   return (
-    <RequestForm
-      request={exampleRequest}
-      isNew
-      submitLabel="Explain"
-      onSubmit={async (request) => setMatches(await explain(request))}
-    >
-      {matches && <Matches matches={matches} />}
+    <RequestForm form={form} isNew submitLabel="Explain" onSubmit={() => void form.submit(explainManifest)}>
+      {result && (
+        <>
+          <h3>{result.summary}</h3>
+          {result.assumptions.map((assumption) => (
+            <p class="assumption">{assumption}</p>
+          ))}
+          <Matches matches={result.matches} />
+        </>
+      )}
     </RequestForm>
   );
 }

@@ -5,7 +5,7 @@ import type { RecordedPlugin, RecordedRead, RecordedReview } from "../../src/pro
 import { describeObject } from "../state/model.ts";
 import { copyTestCases } from "../test-case/copy-test.ts";
 import { ExplainReview } from "./explain.tsx";
-import { Replay, type Replayed } from "./replay.tsx";
+import { Replay, useReplay } from "./replay.tsx";
 import { DiffView, YamlView } from "./yaml-view.tsx";
 
 /** Shows each plugin's duration as a fraction of the webhook's timeout. */
@@ -121,12 +121,18 @@ function Log({ plugins }: { plugins: readonly RecordedPlugin[] }) {
 /** Gives the browser time to start a download before its URL is revoked. */
 const REVOKE_DELAY_MS = 1_000;
 
+const toAdmissionReview = (request: RecordedReview["request"]) => ({
+  apiVersion: "admission.k8s.io/v1",
+  kind: "AdmissionReview",
+  request,
+});
+
 /** Starts a download of an AdmissionReview, which `gatewright review` can read. Returns the file's name. */
-function downloadReview(review: { request: RecordedReview["request"] }): string {
-  const { object, oldObject } = review.request;
+function downloadReview(request: RecordedReview["request"]): string {
+  const { object, oldObject } = request;
   const name = (object ?? oldObject)?.metadata?.name ?? "review";
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([`${JSON.stringify(review)}\n`]));
+  link.href = URL.createObjectURL(new Blob([`${JSON.stringify(toAdmissionReview(request))}\n`]));
   link.download = `${name.replaceAll(/[^\w.-]/g, "-")}.json`;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_DELAY_MS);
@@ -182,6 +188,12 @@ function Summary({ review }: { review: RecordedReview }) {
       <dd>
         {resultNames[result]} in {formatDuration(review.milliseconds)}
         {request.dryRun && ", dry run"}
+        {(result === "allowed" || result === "changed") && (
+          <small class="verdict-note">
+            This is the webhook's verdict. The API server may still have rejected the request, for example because of a
+            quota or another webhook.
+          </small>
+        )}
       </dd>
       <dt>User</dt>
       <dd>
@@ -199,31 +211,35 @@ interface ReviewDetailsProps {
   review: RecordedReview;
   /** Says which other webhook denied the request, if one did. */
   requestDenial: string | undefined;
+  /** Whether to start on the tab "Edit and replay". */
+  opensDraft: boolean;
   announce: (text: string) => void;
 }
 
 /** Shows one review: the request, its result, and the plugins that decided it. */
-export function ReviewDetails({ review, requestDenial, announce }: ReviewDetailsProps) {
-  const [tab, setTab] = useState<Tab>("object");
+export function ReviewDetails({ review, requestDenial, opensDraft, announce }: ReviewDetailsProps) {
+  const [tab, setTab] = useState<Tab>(opensDraft ? "replay" : "object");
   // An object rather than a string, so that a second click on the same field scrolls to it again.
   const [scrollTarget, setScrollTarget] = useState<{ field: string }>();
-  const [replayed, setReplayed] = useState<Replayed>();
+  // Held here, so that its result survives a switch to another tab.
+  const replay = useReplay(review);
   const [missingCases, setMissingCases] = useState<readonly string[]>([]);
   const { request, findings, result } = review;
   const object = request.object ?? request.oldObject;
-  const admissionReview = useMemo(
-    () => ({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request }),
-    [request],
-  );
+  const admissionReview = useMemo(() => toAdmissionReview(request), [request]);
   useEffect(() => setScrollTarget(undefined), [review]);
 
-  const isEdited = tab === "replay" && replayed !== undefined;
+  // The copies contain what's on screen, which is the draft only on its tab.
+  const isEdited = tab === "replay" && replay.form.isEdited;
   const copyTest = async () => {
-    const { isCopied, reasons } = await copyTestCases(
-      isEdited ? { ...replayed.after, request: replayed.request } : review,
-    );
+    const { isCopied, reasons } = await copyTestCases(isEdited ? replay.submit() : review);
     setMissingCases(reasons);
     announce(isCopied ? `The test case${isEdited ? " of the edited request" : ""} was copied` : "Nothing was copied");
+  };
+  const copyFile = async () => {
+    const shown = isEdited ? await replay.getRequest() : request;
+    const subject = isEdited ? "The edited request" : "The review";
+    announce(shown ? `${subject} was downloaded as ${downloadReview(shown)}` : "Nothing was downloaded");
   };
 
   return (
@@ -240,10 +256,7 @@ export function ReviewDetails({ review, requestDenial, announce }: ReviewDetails
           <button type="button" onClick={() => void copyTest()}>
             Copy as test
           </button>
-          <button
-            type="button"
-            onClick={() => announce(`The review was downloaded as ${downloadReview(admissionReview)}`)}
-          >
+          <button type="button" onClick={() => void copyFile()}>
             Copy as file
           </button>
         </div>
@@ -274,7 +287,7 @@ export function ReviewDetails({ review, requestDenial, announce }: ReviewDetails
         {tab === "changes" && <Changes review={review} />}
         {tab === "review" && <YamlView value={admissionReview} />}
         {tab === "log" && <Log plugins={review.plugins} />}
-        {tab === "replay" && <Replay review={review} result={replayed} onResult={setReplayed} />}
+        {tab === "replay" && <Replay review={review} replay={replay} />}
         {tab === "explain" && <ExplainReview request={request} />}
       </div>
     </>

@@ -5,16 +5,22 @@ import { createTestCases, type SendReview, type TestCases } from "./test-case.ts
 
 const send: SendReview = (path, request) => post("api/review", { path, request } satisfies ReviewRequest);
 
-/** Copies the test cases of a review. If there are none, the clipboard keeps its content. */
+/**
+ * Copies the test cases of a review. If there are none, the clipboard keeps its content.
+ *
+ * @param review - for an edited request, its pending replay, which results in undefined if it fails
+ */
 export async function copyTestCases(
-  review: RecordedReview,
+  review: RecordedReview | Promise<RecordedReview | undefined>,
 ): Promise<{ isCopied: boolean } & Pick<TestCases, "reasons">> {
-  const cases = createTestCases(review, send).catch(
-    (error: Error): TestCases => ({
-      code: "",
-      reasons: [`There is no test case, because the replay that checks it failed: ${error.message}`],
-    }),
-  );
+  const cases = Promise.resolve(review)
+    .then((ready) => (ready ? createTestCases(ready, send) : { code: "", reasons: [] }))
+    .catch(
+      (error: Error): TestCases => ({
+        code: "",
+        reasons: [`There is no test case, because the replay that checks it failed: ${error.message}`],
+      }),
+    );
   const text = cases.then(({ code }) => {
     if (code === "") throw new Error("there is no test case");
     return new Blob([code], { type: "text/plain" });
