@@ -78,6 +78,12 @@ export function ExplainObject() {
           {result.assumptions.map((assumption) => (
             <p class="assumption">{assumption}</p>
           ))}
+          {result.missingNamespace && (
+            <p class="problem">
+              The namespace {result.missingNamespace} doesn't exist, so the API server rejects the request before it
+              calls a webhook. Once the namespace exists:
+            </p>
+          )}
           <Matches matches={result.matches} />
         </>
       )}

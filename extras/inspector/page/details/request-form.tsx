@@ -56,6 +56,8 @@ function useEditor(props: RequestFormProps) {
 export function RequestForm(props: RequestFormProps) {
   const { form, submitLabel, isNew, onSubmit, children } = props;
   const { container, editor } = useEditor(props);
+  const message = useRef<HTMLParagraphElement>(null);
+  useEffect(() => message.current?.scrollIntoView({ block: "nearest" }), [form.issue]);
   const bind = (name: keyof FormValues) => ({
     name,
     value: form.values[name],
@@ -86,7 +88,7 @@ export function RequestForm(props: RequestFormProps) {
           </label>
           <label>
             Resource
-            <input {...bind("resource")} placeholder="optional, such as pods/status" />
+            <input {...bind("resource")} placeholder="from the kind" />
           </label>
         </div>
       )}
@@ -102,7 +104,7 @@ export function RequestForm(props: RequestFormProps) {
       </div>
       <div class="editor" ref={container} />
       {form.issue && (
-        <p class="problem" role="alert">
+        <p ref={message} class="problem" role="alert">
           {form.issue.message}
         </p>
       )}

@@ -95,5 +95,7 @@ export interface Explanation {
   readonly summary: string;
   /** What the matches assume, as sentences. */
   readonly assumptions: readonly string[];
+  /** Set if the request's namespace doesn't exist. The matches then only apply once it does. */
+  readonly missingNamespace: string | undefined;
   readonly matches: readonly WebhookMatch[];
 }

@@ -13,7 +13,7 @@ import type {
 } from "../protocol/api.ts";
 import type { RecordedReview } from "../protocol/recorded-review.ts";
 import { InputError } from "./manifests/input-error.ts";
-import type { Registration } from "./manifests/registration.ts";
+import type { RegisteredWebhooks } from "./manifests/registration.ts";
 import type { ReviewStore } from "./review-store.ts";
 
 /** The recorded reviews, and what the server needs to review and explain the page's requests. @internal */
@@ -26,7 +26,7 @@ export interface RequestBackend {
    */
   replay(path: string, request: AdmissionRequest, before?: RecordedReview): Promise<RecordedReview>;
   /** Returns the current webhooks, against which "Why not called?" matches a request. */
-  getRegistration(): Promise<Registration>;
+  getRegistration(): Promise<RegisteredWebhooks>;
 }
 
 /** Maximum size of a request body. Recorded reviews are smaller. */
@@ -41,7 +41,7 @@ export function createRequestRouter(options: RequestBackend): Router {
   const api = new Router({ prefix: "/api" });
   const reviewAsDryRun = ({ path, request }: ReviewRequest, before?: RecordedReview) =>
     options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, before);
-  const withRegistration = async <Result>(use: (registration: Registration) => Promise<Result>) => {
+  const withRegistration = async <Result>(use: (registration: RegisteredWebhooks) => Promise<Result>) => {
     const registration = await options.getRegistration();
     return use(registration).finally(registration.close);
   };

@@ -1,8 +1,8 @@
 /** Asks the cluster about its resources. Each function returns undefined if there is no connection, or a call fails. */
 import { getPath, getPlural, isCustomGroup, splitResourceKey } from "@gatewright/core/k8s";
-import type { Registration } from "./registration.ts";
+import type { RegisteredWebhooks } from "./registration.ts";
 
-type Connection = Registration["connection"];
+type Connection = RegisteredWebhooks["connection"];
 
 /** Matches the API versions that can exist. Any other text must not become part of a URL. */
 const API_VERSION = /^(?:[a-z\d][a-z\d.-]*\/)?[a-z\d-]+$/;

@@ -1,8 +1,9 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isEqualData, toApiVersion } from "@gatewright/core/k8s";
-import { checkManifest } from "@gatewright/simulator";
 import type { EditRequest } from "../../protocol/api.ts";
 import { ANY_PLACEHOLDER } from "../../protocol/placeholders.ts";
+import { createSubject } from "./create-subject.ts";
+import { InputError } from "./input-error.ts";
 import { createFieldError, type ParsedObject, parseObject } from "./parse-object.ts";
 
 /**
@@ -38,18 +39,18 @@ export function editRequest({ request, text }: EditRequest): AdmissionRequest {
 
 function checkEdit(source: ParsedObject, recorded: AdmissionObject, request: AdmissionRequest): void {
   const { object } = source;
+  const before = createSubject({ object: withoutPlaceholders(recorded) });
+  const { validationError, variable } = createSubject({ ...source, object: withoutPlaceholders(object) });
+  // The API server has sent the recorded object, so only what the edit adds is an error.
+  if (validationError && validationError.message !== before.validationError?.message) {
+    throw new InputError(validationError.message, validationError.place);
+  }
+  if (variable && variable.field !== before.variable?.field) {
+    throw createFieldError(source, variable.field, variable.message);
+  }
   const { group, version, kind } = request.kind;
   const apiVersion = toApiVersion(group, version);
-  const hasSameType = object.apiVersion === apiVersion && object.kind === kind;
-  // The cluster serves the recorded type, even if it resembles a misspelled one.
-  const check = (checked: AdmissionObject) => checkManifest(withoutPlaceholders(checked), { hasCrd: hasSameType });
-  const [before, after] = [check(recorded), check(object)];
-  // The API server has accepted the recorded object, so only what the edit adds is an error.
-  for (const key of ["error", "variable"] as const) {
-    const issue = after[key];
-    if (issue && issue.message !== before[key]?.message) throw createFieldError(source, issue.field, issue.message);
-  }
-  if (hasSameType) return;
+  if (object.apiVersion === apiVersion && object.kind === kind) return;
   const message = `a request for a ${kind} in ${apiVersion} cannot contain a ${object.kind} in ${object.apiVersion}`;
   throw createFieldError(source, object.kind === kind ? "apiVersion" : "kind", message);
 }

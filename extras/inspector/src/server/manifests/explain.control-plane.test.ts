@@ -10,7 +10,7 @@ import { after, before, describe, it } from "mocha";
 import type { ManifestRequest } from "../../protocol/api.ts";
 import { getLocalRegistration } from "../local-registration.ts";
 import { explainManifest } from "./explain.ts";
-import type { Registration } from "./registration.ts";
+import type { RegisteredWebhooks } from "./registration.ts";
 
 const toDefinition = (kind: string, plural: string, scope: string) => {
   const spec = { type: "object", properties: { size: { type: "integer", default: 3 } } };
@@ -44,7 +44,7 @@ describe("explainManifest(input, registration) and a real API server", () => {
   let called: string[] = [];
   let plane: ControlPlane;
   /** As `withInspector` derives it, and as `gatewright dev` and `gatewright inspect` have it. */
-  let registrations: Registration[];
+  let registrations: RegisteredWebhooks[];
 
   const toWebhook = (name: string, on: Record<string, string[]>, options = {}) => {
     const handle = () => void called.push(name);

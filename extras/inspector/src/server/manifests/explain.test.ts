@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import type { ManifestRequest } from "../../protocol/api.ts";
 import { explainManifest, explainRecorded } from "./explain.ts";
 import type { InputError } from "./input-error.ts";
-import type { Registration } from "./registration.ts";
+import type { RegisteredWebhooks } from "./registration.ts";
 
 describe("explainRecorded(request, registration)", () => {
   it("names the rule, the selector or the condition that excludes the request", async () => {
@@ -58,7 +58,7 @@ describe("explainManifest(input, registration)", () => {
     metadata: { name: "gatewright" },
     webhooks: [toWebhook("mice", "example.com", "mice", notInSystem), toWebhook("services", "", "services")],
   };
-  const explain = (text: string, input: Partial<ManifestRequest> = {}, connection?: Registration["connection"]) =>
+  const explain = (text: string, input: Partial<ManifestRequest> = {}, connection?: RegisteredWebhooks["connection"]) =>
     explainManifest(
       { text, operation: "CREATE", resource: "", userInfo: {}, ...input },
       { configurations: [configuration], connection },
@@ -88,9 +88,9 @@ describe("explainManifest(input, registration)", () => {
   }
 
   for (const [text, resource, message, line] of [
-    ["", "", "expected one object, but the text is empty", undefined],
-    ["- a\n- b", "", "expected an object with apiVersion and kind, not a list", 1],
-    ["hello", "", "expected an object with apiVersion and kind, not a string", 1],
+    ["", "", "expected one object, but found none", undefined],
+    ["- a\n- b", "", "expected a map with apiVersion and kind", 1],
+    ["hello", "", "expected a map with apiVersion and kind", 1],
     ["a: 1\nb: c: d", "", "invalid YAML", 2],
     ["kind: Pod\napiVersion: 1", "", "apiVersion must be a string, not a number", 2],
     ["apiVersion: v1\nkind: [Pod]", "", "kind must be a string, not a list", 2],
@@ -145,8 +145,8 @@ describe("explainManifest(input, registration)", () => {
 
   it("says if the cluster lacks the namespace or the resource", async () => {
     const cluster = createFakeCluster();
-    const { assumptions } = await explain(toText("v1 Service", "{ name: a, namespace: shop }"), {}, cluster);
-    expect(assumptions[0]).to.include("The namespace shop doesn't exist");
+    const { missingNamespace } = await explain(toText("v1 Service", "{ name: a, namespace: shop }"), {}, cluster);
+    expect(missingNamespace).to.equal("shop");
     const error = await explain(toText("example.com/v1 Mouse"), {}, cluster).catch((thrown: Error) => thrown.message);
     expect(error).to.include("The cluster doesn't serve example.com/v1/mouses");
   });

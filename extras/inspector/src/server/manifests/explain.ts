@@ -4,11 +4,14 @@ import { explainRequest, indexClusterObjects, type WebhookMatch } from "@gatewri
 import type { Explanation, ManifestRequest } from "../../protocol/api.ts";
 import { getDefinition } from "./discovery.ts";
 import { createManifestRequests } from "./manifest-requests.ts";
-import type { Registration } from "./registration.ts";
+import type { RegisteredWebhooks } from "./registration.ts";
 import { formatResource } from "./select-resource.ts";
 
 /** Says for each webhook whether the API server calls it for a recorded request, and otherwise why not. */
-export async function explainRecorded(request: AdmissionRequest, registration: Registration): Promise<WebhookMatch[]> {
+export async function explainRecorded(
+  request: AdmissionRequest,
+  registration: RegisteredWebhooks,
+): Promise<WebhookMatch[]> {
   const { namespace } = await readNamespace(request, registration);
   const definition = await getDefinition(registration.connection, request.resource);
   return explainRequest(registration.configurations, request, { objects: toIndex(namespace, definition) });
@@ -19,7 +22,7 @@ export async function explainRecorded(request: AdmissionRequest, registration: R
  *
  * @throws InputError if the API server rejects the manifest
  */
-export async function explainManifest(input: ManifestRequest, registration: Registration): Promise<Explanation> {
+export async function explainManifest(input: ManifestRequest, registration: RegisteredWebhooks): Promise<Explanation> {
   const { requests, definition, isResourceGuessed, assumptions } = await createManifestRequests(input, registration);
   const [request, clusterRequest] = requests;
   const { namespace, isMissing } = await readNamespace(request, registration);
@@ -29,10 +32,10 @@ export async function explainManifest(input: ManifestRequest, registration: Regi
 
   const resource = formatResource({ ...request.resource, subresource: request.subResource });
   const scope = hasNamespace(request) ? ` in the namespace ${request.namespace}` : "";
-  const rejection = `The namespace ${request.namespace} doesn't exist, and until it does, the API server calls no webhook.`;
   return {
     summary: `${request.operation} ${resource}${scope}${clusterRequest ? ", or without one" : ""}`,
-    assumptions: isMissing && !clusterRequest ? [rejection, ...assumptions] : assumptions,
+    assumptions,
+    missingNamespace: isMissing && !clusterRequest ? request.namespace : undefined,
     matches: matches.map((match, index) => joinScopes(match, ifClusterScoped?.[index] ?? match)),
   };
 }
@@ -48,7 +51,7 @@ function hasNamespace({ namespace, resource }: AdmissionRequest): boolean {
 /** Reads the Namespace of a request. If the read fails, the Namespace is unknown, but not missing. */
 async function readNamespace(
   request: AdmissionRequest,
-  { connection }: Registration,
+  { connection }: RegisteredWebhooks,
 ): Promise<{ namespace?: object | undefined; isMissing: boolean }> {
   if (connection === undefined || !hasNamespace(request)) return { isMissing: false };
   return connection.get("v1/namespaces", request.namespace ?? "").then(

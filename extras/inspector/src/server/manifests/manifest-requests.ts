@@ -6,18 +6,14 @@ import {
   splitResourceKey,
   toApiVersion,
 } from "@gatewright/core/k8s";
-import { checkManifest, getNamespace, indexClusterObjects } from "@gatewright/simulator";
-import { createGivenCluster } from "@gatewright/simulator/cluster";
-import { createSubjects, type Subject } from "@gatewright/simulator/manifests";
+import { getNamespace, indexClusterObjects } from "@gatewright/simulator";
 import type { ManifestRequest } from "../../protocol/api.ts";
+import { createSubject, DEFAULT_NAMESPACE } from "./create-subject.ts";
 import { findDefinition, getDefinition, listServed } from "./discovery.ts";
 import { InputError } from "./input-error.ts";
 import { createFieldError, type ParsedObject, parseObject } from "./parse-object.ts";
-import type { Registration } from "./registration.ts";
+import type { RegisteredWebhooks } from "./registration.ts";
 import { formatResource, selectResource } from "./select-resource.ts";
-
-/** As for `gatewright review`. */
-const DEFAULT_NAMESPACE = "default";
 
 export interface ManifestRequests {
   /** The request. If the scope of its resource is unknown, a second one is for the cluster scope. */
@@ -36,12 +32,12 @@ export interface ManifestRequests {
  */
 export async function createManifestRequests(
   input: ManifestRequest,
-  { configurations, connection }: Registration,
+  { configurations, connection }: RegisteredWebhooks,
 ): Promise<ManifestRequests> {
   const source = parseObject(input.text);
   const { kind } = source.object;
   const ownDefinition = await findDefinition(connection, source.object);
-  const subject = createSubject(source, ownDefinition, configurations);
+  const subject = resolveManifest(source, ownDefinition, configurations);
   const isKnown = findServed(splitResourceKey(subject.resource), ownDefinition) !== undefined;
   const entered = input.resource.trim();
   const { parts, alternatives } = selectResource(source.object, { key: subject.resource, isKnown }, entered);
@@ -77,27 +73,19 @@ export async function createManifestRequests(
   return { requests: served ? [request] : [request, toRequest(undefined)], definition, isResourceGuessed, assumptions };
 }
 
-/** Checks a manifest, and finds its resource and its defaults, as `gatewright review` does. */
-function createSubject(
+/** Returns the manifest with its defaults, and the resource of its kind. */
+function resolveManifest(
   source: ParsedObject,
   definition: object | undefined,
   configurations: readonly object[],
 ): { object: AdmissionObject; resource: string } {
-  // Check the text as it is, because `createSubjects` first replaces its namespace.
-  const { error, variable } = checkManifest(source.object, { hasCrd: definition !== undefined });
-  // A variable matters only in the metadata, which selectors read.
-  const issue = error ?? (variable?.field.startsWith("metadata.") ? variable : undefined);
-  if (issue !== undefined) throw createFieldError(source, issue.field, issue.message);
-  const options = {
-    objects: [source],
-    given: definition ? [{ object: definition }] : [],
-    namespace: DEFAULT_NAMESPACE,
-  };
-  const [subject] = createSubjects(options, createGivenCluster("", DEFAULT_NAMESPACE), configurations) as [Subject];
-  const { request, resource } = subject;
+  const { request, resource, validationError, variable } = createSubject(source, definition, configurations);
   if (resource === undefined || request.object === null) {
     throw createFieldError(source, "kind", "enter the object of the request, not its AdmissionReview");
   }
+  if (validationError !== undefined) throw new InputError(validationError.message, validationError.place);
+  // A variable matters only in the metadata, which selectors read.
+  if (variable?.field.startsWith("metadata.")) throw createFieldError(source, variable.field, variable.message);
   return { object: request.object, resource };
 }
 

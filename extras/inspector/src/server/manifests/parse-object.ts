@@ -1,7 +1,7 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
 import type { SourceObject } from "@gatewright/simulator";
-import { ManifestError, parseManifests, toPointer } from "@gatewright/simulator/manifests";
+import { findIdentityError, ManifestError, parseManifests, toPointer } from "@gatewright/simulator/manifests";
 import { InputError } from "./input-error.ts";
 
 /** A manifest whose other fields aren't checked yet. */
@@ -21,19 +21,15 @@ export function createFieldError(source: SourceObject, field: string, message: s
  */
 export function parseObject(text: string): ParsedObject {
   const [source, second, ...others] = parseDocuments(text);
-  if (source === undefined) throw new InputError("expected one object, but the text is empty");
+  if (source === undefined) throw new InputError("expected one object, but found none");
   if (second !== undefined) throw createFieldError(second, "", `expected one object, but found ${others.length + 2}`);
-  const { object } = source;
-  if (!isRecord(object)) {
-    throw createFieldError(source, "", `expected an object with apiVersion and kind, not ${describeType(object)}`);
+  if (!isRecord(source.object)) {
+    throw createFieldError(source, "", "not a Kubernetes object: expected a map with apiVersion and kind");
   }
-  for (const field of ["apiVersion", "kind"]) {
-    const value = object[field] ?? "";
-    if (value === "") throw createFieldError(source, field, `${field} is missing`);
-    if (typeof value !== "string") {
-      throw createFieldError(source, field, `${field} must be a string, not ${describeType(value)}`);
-    }
-  }
+  const error = findIdentityError(source);
+  // Some objects have no name, such as the options of an exec.
+  const lacksOnlyName = error?.isMissing && error.field === "metadata.name";
+  if (error && !lacksOnlyName) throw createFieldError(source, error.field, error.message);
   return source as ParsedObject;
 }
 
@@ -43,9 +39,4 @@ function parseDocuments(text: string): SourceObject[] {
   } catch (error) {
     throw error instanceof ManifestError ? new InputError(error.message, error.place) : error;
   }
-}
-
-function describeType(value: unknown): string {
-  if (Array.isArray(value)) return "a list";
-  return isRecord(value) ? "a map" : `a ${typeof value}`;
 }

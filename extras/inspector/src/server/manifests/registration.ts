@@ -1,7 +1,7 @@
 import type { ClusterConnection } from "@gatewright/core";
 
 /** A server's webhooks, and the cluster whose API server calls them. @internal */
-export interface Registration {
+export interface RegisteredWebhooks {
   /** The MutatingWebhookConfigurations and ValidatingWebhookConfigurations. */
   readonly configurations: readonly object[];
   /** Provides Namespaces, discovery and CRDs. An answer that depends on what it can't read is reported as not checked. */
