@@ -1,5 +1,6 @@
 import { ConfigurationError } from "@gatewright/core";
 import { ManifestError } from "@gatewright/simulator/manifests";
+import type { CompileError } from "../compiler/compile-error.ts";
 import type { Issue } from "../messages.ts";
 
 /** The name of the user's plugin in stack traces. */
@@ -18,9 +19,9 @@ interface Input {
 
 /** Returns the line of the user's plugin that has caused an error. */
 export function findCodeLine(error: unknown): number | undefined {
-  // Errors of the compiler have `loc`.
-  const { loc, stack, cause } = Object(error) as Error & { loc?: { line: number } };
-  const line = loc?.line ?? new RegExp(`${PLUGIN_FILE}:(\\d+)`).exec(String(stack))?.[1];
+  // The compiler is in another bundle, so `instanceof` can't recognize its errors.
+  const { codeLine, stack, cause } = Object(error) as Partial<CompileError>;
+  const line = codeLine ?? new RegExp(`${PLUGIN_FILE}:(\\d+)`).exec(String(stack))?.[1];
   if (line !== undefined) return Number(line);
   return cause === undefined ? undefined : findCodeLine(cause);
 }
@@ -67,7 +68,5 @@ export function toIssues(
     );
   }
   const line = findCodeLine(error);
-  if (line === undefined) return [{ source, message }];
-  // Drop the `(line:column)` suffix of Sucrase's syntax errors, because the page shows the line separately.
-  return [{ source: "code", message: message.replace(/ \(\d+:\d+\)$/, ""), line }];
+  return [line === undefined ? { source, message } : { source: "code", message, line }];
 }
