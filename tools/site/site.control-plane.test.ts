@@ -199,6 +199,7 @@ describe("the site", () => {
     const reset = playground.getByRole("button", { name: "Reset the example" });
     await page.goto(`${url}policies/no-latest-tag.html`);
     await playground.getByRole("textbox", { name: "Manifest" }).press("ControlOrMeta+a");
+    await page.keyboard.press("Backspace");
     await page.keyboard.insertText("{ apiVersion: v1, kind: ConfigMap, metadata: { name: typed } }");
     await page.reload();
     await playground.getByText("Not checked: ConfigMap typed").waitFor();
