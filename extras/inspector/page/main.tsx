@@ -16,8 +16,9 @@ type View = "list" | "details" | "explain";
 const statusTexts: Readonly<Record<ConnectionStatus, string>> = {
   connecting: "Connecting",
   connected: "Connected",
-  lost: "Connection lost. Reconnecting.",
-  unauthorized: "The token is not valid. Open the URL that the server printed at startup.",
+  lost: "Connection lost. Reconnecting. If the server has printed another address, open the new URL.",
+  unauthorized:
+    "The token is not valid, and changes with each restart. Open the URL that the server printed at startup.",
 };
 
 function EmptyState({ plugins }: { plugins: readonly string[] }) {

@@ -1,7 +1,12 @@
 import { Findings, formatDuration, formatTimeOfDay, JsonPatch, ResultIcon, resultNames, shorten } from "@gatewright/ui";
 import { applyPatch } from "@gatewright/ui/yaml";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { RecordedPlugin, RecordedRead, RecordedReview } from "../../src/protocol/recorded-review.ts";
+import type {
+  RecordedPlugin,
+  RecordedRead,
+  RecordedReview,
+  ShorteningReason,
+} from "../../src/protocol/recorded-review.ts";
 import { describeObject } from "../state/model.ts";
 import { copyTestCases } from "../test-case/copy-test.ts";
 import { ExplainReview } from "./explain.tsx";
@@ -207,6 +212,12 @@ function Summary({ review }: { review: RecordedReview }) {
   );
 }
 
+const shorteningReasons: Readonly<Record<ShorteningReason, string>> = {
+  size: "The review was too large to record",
+  complexity: "The review was too large or too complex to remove its secrets",
+  load: "Recording this review in full would have slowed the busy server down",
+};
+
 interface ReviewDetailsProps {
   review: RecordedReview;
   /** Says which other webhook denied the request, if one did. */
@@ -274,9 +285,9 @@ export function ReviewDetails({ review, requestDenial, opensDraft, announce }: R
           setScrollTarget({ field });
         }}
       />
-      {review.isShortened && (
+      {review.shortenedFor && (
         <p class="problem">
-          The review was too large to record, so only the object names were kept. A replay would give a different
+          {shorteningReasons[review.shortenedFor]}, so only the object names were kept. A replay would give a different
           result.
         </p>
       )}

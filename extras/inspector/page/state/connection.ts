@@ -14,16 +14,22 @@ const BATCH_MS = 100;
 
 class UnauthorizedError extends Error {}
 
+let token = "";
+
 /** Moves the token from the fragment of the URL to the storage of this tab. */
 export function saveToken(): void {
-  const token = new URLSearchParams(location.hash.slice(1)).get(TOKEN_KEY);
-  if (token === null) return;
-  sessionStorage.setItem(TOKEN_KEY, token);
-  history.replaceState(null, "", location.pathname);
+  token = new URLSearchParams(location.hash.slice(1)).get(TOKEN_KEY) ?? "";
+  try {
+    token ||= sessionStorage.getItem(TOKEN_KEY) ?? "";
+    sessionStorage.setItem(TOKEN_KEY, token);
+    history.replaceState(null, "", location.pathname);
+  } catch {
+    // The storage is full or blocked, so the token stays in the URL for the next reload.
+  }
 }
 
 function send(path: string, init: RequestInit = {}): Promise<Response> {
-  const authorization = `Bearer ${sessionStorage.getItem(TOKEN_KEY) ?? ""}`;
+  const authorization = `Bearer ${token}`;
   return fetch(path, { ...init, headers: { authorization, "content-type": "application/json" } });
 }
 

@@ -53,8 +53,8 @@ export async function createTestCases(review: RecordedReview, send: SendReview):
   return { code: cases.join("\n"), reasons };
 }
 
-function findReviewObstacle({ isShortened, plugins, request }: RecordedReview): string | undefined {
-  if (isShortened) return "the review was recorded without its objects";
+function findReviewObstacle({ shortenedFor, plugins, request }: RecordedReview): string | undefined {
+  if (shortenedFor) return "the review was recorded without its objects";
   if (plugins.length === 0) {
     return "no plugin reviewed this request. A Deployment's ReplicaSet, for example, is skipped: copy the Deployment";
   }

@@ -28,8 +28,7 @@ export interface RecordedReview {
   readonly plugins: readonly RecordedPlugin[];
   /** Name of the Pod that has recorded the review. Only from `gatewright inspect`. */
   readonly replica?: string;
-  /** Set if the review was too large. The objects then have only their names. */
-  readonly isShortened?: true;
+  /** Set if the objects have only their names. */
   readonly shortenedFor?: ShorteningReason;
 }
 

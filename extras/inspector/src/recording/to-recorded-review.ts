@@ -217,7 +217,6 @@ export function toShortReview(
     webhook: endpoint.name,
     result: getResult(outcome),
     ...getTimes(raw),
-    isShortened: true,
     shortenedFor: reason,
     request: {
       uid,
