@@ -22,7 +22,7 @@ export function ListNotices({ model: { server, hasRestarted } }: { model: Model 
       )}
       {evicted > 0 && <p class="omitted">{formatCount(evicted, "older review")} dropped to stay within the limit.</p>}
       <p>
-        The list keeps {MAX_REVIEWS} reviews or {MAX_MEBIBYTES} MiB, and denials and errors longest.
+        The list keeps {MAX_REVIEWS} reviews or {MAX_MEBIBYTES} MiB, and denials longest.
       </p>
     </div>
   );
