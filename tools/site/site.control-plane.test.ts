@@ -1,7 +1,9 @@
 import { execFile } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import type { Server } from "node:http";
+import { createRequire } from "node:module";
 import { basename, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
@@ -11,6 +13,7 @@ import { listEntries } from "../../scripts/entries.ts";
 import { listNames } from "../../scripts/stability.ts";
 import { servePreview } from "./preview.ts";
 import { BASE, REPOSITORY, readRepositoryFile } from "./src/page.ts";
+import { miniSearch } from "./src/search.ts";
 
 const DIST = "tools/site/dist";
 const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = ""]) => found);
@@ -272,6 +275,46 @@ describe("the site", () => {
       const codes = new Set(findAll(readRepositoryFile("packages/core/src/diagnostics/errors.ts"), /\b(GW_[A-Z_]+)/g));
       expect(codes).to.include("GW_PLUGIN_TIMEOUT");
       for (const code of codes) await expectFirstResult(code, `errors/${code}.html`);
+    });
+
+    it("finds a page first by any form or prefix of a word in its title", async () => {
+      // Alternate between the pages, so that the results of the previous query can't pass.
+      for (const [query, route] of Object.entries({
+        uninstall: "docs/uninstalling.html#uninstalling",
+        deploy: "docs/deploying.html#installing-in-a-cluster",
+        upgrade: "docs/upgrading.html#upgrading-and-rolling-back",
+        troubleshoot: "docs/troubleshooting.html#troubleshooting",
+        unins: "docs/uninstalling.html#uninstalling",
+        testing: "packages/testing/#",
+        deployment: "docs/deploying.html#installing-in-a-cluster",
+        "testing plugins": "docs/guides/test.html#test-a-plugin",
+        migration: "docs/migrating-from-pepr.html#migrating-from-pepr",
+        certificate: "docs/certificates.html#tls-certificates",
+        "how to uninstall": "docs/uninstalling.html#uninstalling",
+      })) {
+        await expectFirstResult(query, route);
+      }
+    });
+
+    it("finds an API name first, although titles begin with it", async () => {
+      await expectFirstResult("serve", "reference/");
+    });
+
+    it("finds each page first by its title", async () => {
+      // Search the built index directly, because the page waits 200 ms before each search.
+      const [file = ""] = globSync(`${DIST}/assets/chunks/@localSearchIndex*.js`);
+      const { default: json } = await import(pathToFileURL(file).href);
+      const MiniSearch = createRequire(import.meta.resolve("vitepress"))("minisearch");
+      const searchOptions = { boost: { title: 4, text: 2, titles: 1 }, ...miniSearch.searchOptions };
+      const index = MiniSearch.loadJSON(json, { ...miniSearch.options, searchOptions });
+      const sections: { title: string; titles: string[] }[] = Object.values(JSON.parse(json).storedFields);
+      const titles = sections.filter((section) => section.titles.length === 0).map(({ title }) => title.toLowerCase());
+      expect(titles).to.include("uninstalling").and.have.length.above(150);
+      const buried = titles.filter((title) => {
+        const [first] = index.search(title);
+        return first.titles.length > 0 || first.title.toLowerCase() !== title;
+      });
+      expect(buried).to.deep.equal([]);
     });
 
     it("finds how to exclude a namespace, and what to do in an emergency", async () => {

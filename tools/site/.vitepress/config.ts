@@ -3,6 +3,7 @@ import { slug } from "github-slugger";
 import { defineConfig } from "vitepress";
 import { adaptMarkdown } from "../src/markdown.ts";
 import { BASE, type Page, REPOSITORY, ROOT, readRepositoryFile } from "../src/page.ts";
+import { miniSearch } from "../src/search.ts";
 import { createSidebar } from "../src/sidebar.ts";
 
 /** Pages without an outline, because they need the full width for the playground or for source code. */
@@ -48,29 +49,7 @@ export default defineConfig({
       provider: "local",
       options: {
         detailedView: true,
-        // VitePress sends the text of these functions to the browser, so they cannot use other variables.
-        miniSearch: {
-          options: {
-            // Index a name such as GW_CLUSTER both as a whole and by its parts.
-            tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/\w+_\w+/g) ?? [])],
-          },
-          searchOptions: {
-            // Drop stop words, which would match every heading that contains them.
-            processTerm: (term: string) =>
-              /^(?:an?|and|by|do|for|from|how|i|in|is|my|of|on|or|the|to|vs|with)$/i.test(term)
-                ? null
-                : term.toLowerCase(),
-            boostDocument: (id: string, term: string) => {
-              // The page of an error or an alert only comes first in a search for its name.
-              if (/\/(errors|alerts)\//.test(id)) {
-                const isExactName = id.endsWith(`#${term}`) && /^(gw_|gatewright)/.test(term);
-                return isExactName ? 4 : 0.7;
-              }
-              // Demote the generated reference, whose many short sections would outrank the guides.
-              return /(?<!\/docs)\/reference\//.test(id) ? 0.4 : 1;
-            },
-          },
-        },
+        miniSearch,
       },
     },
   },
