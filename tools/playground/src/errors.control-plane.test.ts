@@ -35,6 +35,12 @@ describe("playground with invalid input", () => {
     await waitForResult(page, "Allowed");
   });
 
+  it("marks a name that isn't a string", async () => {
+    await page.goto(playground.toLink({ manifest: "apiVersion: v1\nkind: Pod\nmetadata:\n  name: 123\n" }));
+    await waitForResult(page, /metadata\.name must be a string.*Line 4 of the manifest/);
+    await waitForMark("name: 123");
+  });
+
   it("marks the line of the manifest whose quote isn't closed", async () => {
     await page.goto(playground.toLink({ manifest: 'spec:\n  replicas: "2\n  paused: true\n' }));
     await waitForResult(page, /is not closed.*Line 2 of the manifest/);

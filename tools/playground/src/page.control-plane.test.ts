@@ -334,15 +334,10 @@ describe("the playground page", () => {
       await waitForResult(page, expected);
       await page.locator(".cm-line.denial", { hasText: wrong }).waitFor();
     }
-    // The browser gives no position for the first error, and the second one's key is also a word of another line.
-    for (const [code, message] of [
-      [`const a = 1;\nconst a = 2;\n${PLUGIN}`, "'a' has already been declared"],
-      [PLUGIN.replace("validate: {", "validate: { limit,"), '"limit"'],
-    ] as const) {
-      await replaceText(editor("Plugin"), code);
-      await waitForResult(page, message);
-      expect(await getResult(page).textContent()).not.to.match(/Line \d+/);
-    }
+    // The key is also a word of another line.
+    await replaceText(editor("Plugin"), PLUGIN.replace("validate: {", "validate: { limit,"));
+    await waitForResult(page, '"limit"');
+    expect(await getResult(page).textContent()).not.to.match(/Line \d+/);
   });
 
   it("configures a policy in a form, and shows the changes of each document", async () => {

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { asObject, asString, getPath } from "@gatewright/core/k8s";
 import type { SourceObject } from "@gatewright/simulator";
+import { findIdentityError, toPointer } from "@gatewright/simulator/manifests";
 import { type Manifests, type ReadOptions, readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -25,10 +26,15 @@ export async function readObjects(
   const namedFiles = new Set(paths.map((path) => resolve(terminal.cwd, path)));
   const errors = [...manifests.errors];
   const notes: string[] = [];
-  for (const { file = "", locate, object } of others) {
+  for (const source of others) {
+    const { file = "", locate, object } = source;
+    const error = findIdentityError(source);
     const { line, column } = locate?.("") ?? { line: 1, column: 1 };
     if (isBareRequest(object) && namedFiles.has(resolve(terminal.cwd, file))) {
       errors.push({ message: BARE_REQUEST_MESSAGE, place: { file, line, column } });
+    } else if (error?.field.startsWith("metadata.") && !error.isMissing) {
+      // A wrong type elsewhere, as in `apiVersion: 1`, suggests another tool's file.
+      errors.push({ message: error.message, place: { file, line, column, ...locate?.(toPointer(error.field)) } });
     } else {
       notes.push(`${file}:${line}:${column} is not a Kubernetes object with a name`);
     }
