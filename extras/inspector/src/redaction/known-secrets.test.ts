@@ -110,6 +110,28 @@ describe("the redaction of repeated values", () => {
     });
   });
 
+  it("hides even an ordinary password where a command passes it on", () => {
+    const commands = [
+      ["mysqladmin", "ping", "-p%"],
+      ["redis-cli", "-a", "%", "ping"],
+      ["sh", "-c", "mysql -uroot -p'%' && redis-cli -a % ping && curl -u admin:% localhost"],
+      ["app", "--dsn=root:%@tcp(db)/shop"],
+    ];
+    const fill = (value: string) =>
+      commands.map((command) => ({ command: command.map((arg) => arg.replace("%", value)) }));
+    const record = (variable: Variable) => {
+      const redactor = createRedactor();
+      redactor.collect({ probes: fill(variable.value), env: [variable] });
+      return redactor;
+    };
+    for (const value of ["changeme", "12345678", "supersecret", "password"]) {
+      const { redact, redactOutput } = record({ name: "DB_PASSWORD", value });
+      expect(redact(fill(value))).to.deep.equal(fill("(removed)"));
+      expect(redactOutput(`"${value}" is weak`)).to.equal('"(removed)" is weak');
+    }
+    expect(record({ name: "PORT", value: "15090" }).redact(fill("15090"))).to.deep.equal(fill("15090"));
+  });
+
   it("hides a Secret's data in messages and patches, unless it's a value of the Pod", () => {
     const { collect, collectChange, redact, redactOutput } = collectPod([]);
     collect({ data: { a: btoa("sesame"), b: btoa("Always") } }, true);

@@ -30,14 +30,18 @@ const QUOTE_END = /(?![./ -]?\w)/y;
 const VALUE_START = new RegExp(String.raw`${QUOTE_START.source}|(?<=\b(?:is|to) )`, "y");
 const VALUE_END = new RegExp(String.raw`${QUOTE_END.source}|(?<==[^\s=]{1,100})(?= )`, "y");
 
+/** Matches at `lastIndex` where a command takes a password: `-pX`, `-a X`, `-u name:X` or `name:X@host`. */
+const PASSWORD_START = /(?<=(?<![^\s"'])(?:-[apPw] ?["']?|-u ["']?\w{1,50}:))|(?<=\w:)(?=[^\s@]{1,100}@)/y;
+
 /**
  * Where a review shows a text:
  * - `public`: in a field that is never sensitive, such as a name or an image
  * - `field`: in any other field with a meaning of its own
  * - `text`: in an argument or an annotation, which can be the copy of a secret
+ * - `option`: as the argument after an option that can take a password, such as `-p`
  * - `key`: as a key
  */
-export type Place = "public" | "field" | "text" | "key";
+export type Place = "public" | "field" | "text" | "option" | "key";
 
 interface Secret {
   readonly text: string;
@@ -51,10 +55,13 @@ export class KnownSecrets {
   readonly #secrets = new Map<string, Secret>();
   /** The names of the variables with ordinary values, by these values. */
   readonly #variables = new Map<string, Set<string>>();
+  /** The lookup keys of the secrets that aren't mere settings. */
+  readonly #passwords = new Set<string>();
   readonly #shown: Record<Place, Set<string>> = {
     public: new Set(),
     field: new Set(),
     text: new Set(),
+    option: new Set(),
     key: new Set(),
   };
   readonly #limit: WorkLimit;
@@ -73,17 +80,19 @@ export class KnownSecrets {
   /** Remembers a secret with its Base64-decoded and JSON-escaped forms, which messages and annotations can contain. */
   add(text: string, source: Source): void {
     if (text.length < MIN_SECRET_LENGTH || text === REMOVED || text === CHANGED || text === MUTATED) return;
-    this.#addForms(text, getScope(text, source));
+    this.#addForms(text, source);
     const decoded = Buffer.from(text, "base64").toString();
     // A variable that doesn't decode to text isn't Base64.
-    if (source === "secret" || !decoded.includes("\uFFFD")) this.#addForms(decoded, getScope(decoded, source));
+    if (source === "secret" || !decoded.includes("\uFFFD")) this.#addForms(decoded, source);
   }
 
-  #addForms(plain: string, scope: Scope): void {
+  #addForms(plain: string, source: Source): void {
     if (plain.length < MIN_SECRET_LENGTH) return;
     if (this.#secrets.size > MAX_SECRETS) throw createTooComplexError();
+    const scope = getScope(plain, source);
     for (const text of [plain, JSON.stringify(plain).slice(1, -1)]) {
       const key = toLookupKey(text);
+      if (source !== "setting") this.#passwords.add(key);
       const known = this.#secrets.get(key);
       if (known === undefined || SCOPES_BY_WIDTH.indexOf(scope) > SCOPES_BY_WIDTH.indexOf(known.scope)) {
         this.#secrets.set(key, { text, key, scope });
@@ -99,6 +108,10 @@ export class KnownSecrets {
     return this.#shown[place].has(toLookupKey(text));
   }
 
+  isPassword(text: string): boolean {
+    return this.#passwords.has(toLookupKey(text));
+  }
+
   /** @param isOutput - whether a plugin has written the text, as a message, a log line or an audit annotation */
   replace(text: string, placeholder: string, isOutput: boolean): string {
     if (text.length < MIN_SECRET_LENGTH) return text;
@@ -106,8 +119,13 @@ export class KnownSecrets {
     let safe = text;
     for (const secret of this.#secrets.values()) {
       if (secret.text.length > safe.length) continue;
-      if (secret.scope !== "anywhere") safe = this.#replaceWord(safe, secret, placeholder, isOutput);
-      else if (!this.#shown.public.has(secret.key)) {
+      if (secret.scope !== "anywhere") {
+        // Any password fits where a command takes one, so a gap there reveals nothing.
+        if (this.#passwords.has(secret.key)) {
+          safe = this.#replaceBetween(safe, secret.text, placeholder, [PASSWORD_START, WORD_END]);
+        }
+        safe = this.#replaceWord(safe, secret, placeholder, isOutput);
+      } else if (!this.#shown.public.has(secret.key)) {
         safe = replaceAll(safe, secret.text, placeholder, (length) => this.#limit.countCharacters(length));
       }
     }

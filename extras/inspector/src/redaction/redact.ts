@@ -3,7 +3,7 @@ import { REMOVED } from "../protocol/placeholders.ts";
 import { findAssignments, getNextSyntax, type Syntax } from "./assignments.ts";
 import { findEnvValue } from "./env-position.ts";
 import { KnownSecrets } from "./known-secrets.ts";
-import { isSecretFlag, replaceSecretPatterns } from "./secret-patterns.ts";
+import { canTakePassword, isSecretFlag, replaceSecretPatterns } from "./secret-patterns.ts";
 import { appendKey, appendPairValue, ROOT, type ValuePath } from "./value-path.ts";
 import { createTooComplexError, WorkLimit } from "./work-limit.ts";
 
@@ -116,6 +116,7 @@ class RedactingVisitor {
       this.#collectAssignments(text, syntax);
       return text;
     }
+    if (place === "option" && this.#secrets.isPassword(text)) return REMOVED;
     const isOutput = this.#pass === "redactOutput";
     // Even a public field is redacted if it contains something like a token.
     let safe = replaceSecretPatterns(text, PLACEHOLDER);
@@ -153,9 +154,11 @@ class RedactingVisitor {
       syntax = getNextSyntax(previous, syntax);
       // Treat the argument after a secret flag, as in ["--token", "x"], like a `password` field.
       const isSecretArgument = isSecretFlag(previous) && typeof item === "string" && !item.startsWith("-");
+      const place = canTakePassword(previous) ? "option" : itemPath.place;
       previous = item;
       if (isSecretArgument) return this.#visit(item, isSecretObject, { ...itemPath, isSecretField: true });
-      return this.#visit(item, isSecretObject, isCommand || syntax === "variable" ? { ...itemPath, syntax } : itemPath);
+      const isArgument = isCommand || syntax === "variable";
+      return this.#visit(item, isSecretObject, isArgument ? { ...itemPath, syntax, place } : itemPath);
     });
   }
 

@@ -47,3 +47,8 @@ export function isSecretFlag(argument: unknown): boolean {
   const name = argument.replace(/^-+/, "");
   return SECRET_FIELD.test(name) || /(?:secret|pass)$/i.test(name);
 }
+
+/** Returns whether an argument is an option that takes a password in some programs, such as `-a` in `redis-cli`. */
+export function canTakePassword(argument: unknown): boolean {
+  return typeof argument === "string" && /^-[apPw]$/.test(argument);
+}
