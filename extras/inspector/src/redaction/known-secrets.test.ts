@@ -129,6 +129,9 @@ describe("the redaction of repeated values", () => {
       expect(redact(fill(value))).to.deep.equal(fill("(removed)"));
       expect(redactOutput(`"${value}" is weak`)).to.equal('"(removed)" is weak');
     }
+    expect(record({ name: "DB_PASS_PROD", value: "changeme" }).redact(fill("changeme"))).to.deep.equal(
+      fill("(removed)"),
+    );
     expect(record({ name: "PORT", value: "15090" }).redact(fill("15090"))).to.deep.equal(fill("15090"));
   });
 

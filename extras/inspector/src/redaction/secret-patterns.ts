@@ -5,7 +5,7 @@ const SECRET_FIELD =
   /(?:passw(?:or)?d|(?:^|[-_])(?:pass|pw)|token|(?:api|access|private|secret)[-_]?key|client[-_]?secret)$|^(?:passphrase|credentials?|authorization)$/i;
 
 const SECRET_VARIABLE =
-  /pass(?:w|phrase)|(?:secrets?|pass|token|cred(?:ential)?s?|key|pwd?|auth(?:orization)?)_?\d{0,2}$/i;
+  /pass(?:w|phrase)|_(?:pass|pwd?)_|(?:secrets?|pass|token|cred(?:ential)?s?|key|pwd?|auth(?:orization)?)_?\d{0,2}$/i;
 
 /** A command-line flag without a value: `--token`, `-pass`. */
 const FLAG = /^--?[\w-]{1,100}$/;
