@@ -33,6 +33,7 @@ const accepted = [
     'const a: number = "no type check";',
     'import type { Plugin } from "@gatewright/core"; import type { A } from "missing";',
     'import { type Plugin, clone as copy } from "@gatewright/core"; copy({});',
+    'import { type Pod } from "@gatewright/kubernetes-types/core/v1";',
     'import type A = require("missing");',
     'import * as core from "@gatewright/core"; core.clone({});',
     'import "@gatewright/core";',
@@ -94,7 +95,8 @@ const rejected: readonly [statements: string, message: RegExp][] = [
   ['import { constructor } from "@gatewright/core";', /no export named "constructor"/],
   ['import core from "@gatewright/core";', /no export named "default"/],
   ['export { missing } from "@gatewright/core";', /no export named "missing"/],
-  ['import { type A } from "missing";', /Cannot import "missing"/],
+  ['import { type A } from "missing";', /Cannot import "missing".* write: import type/],
+  ['import { Pod } from "@gatewright/kubernetes-types/core/v1";', /write: import type/],
   ['import { clone } from "@gatewright/core" with { type: "json" };', /attributes/],
   ['await import("missing");', /Cannot import "missing"/],
   ['{ import "@gatewright/core"; }', /top level/],
@@ -153,7 +155,7 @@ describe("a plugin in the playground and in the exported project", () => {
       await mkdir(dirname(join(folder.path, path)), { recursive: true });
       await writeFile(join(folder.path, path), text);
     }
-    await symlink(join(import.meta.dirname, "../../node_modules"), join(folder.path, "node_modules"));
+    await symlink(join(import.meta.dirname, "../../../cli/node_modules"), join(folder.path, "node_modules"));
     const terminal = createTestTerminal({ cwd: folder.path });
     const exitCode = await runGatewright([...project.reviewArguments], terminal);
     return exitCode === 0 ? undefined : terminal.err();

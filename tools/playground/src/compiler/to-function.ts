@@ -16,6 +16,8 @@ export type ModuleFunction = (host: {
 const HOST = "$playgroundHost";
 const DEFAULT = "$playgroundDefault";
 
+const KUBERNETES_TYPES = /^@gatewright\/kubernetes-types(?:\/|$)/;
+
 interface Edit {
   readonly start: number;
   readonly end: number;
@@ -41,9 +43,14 @@ const getName = (node: Identifier | StringLiteral) => (node.type === "Identifier
 function checkImports(statement: Statement, coreNames: readonly string[]): void {
   if (!("source" in statement) || !statement.source) return;
   const { source, attributes } = statement;
-  if (source.value !== CORE) throw CompileError.at(source, describeMissingModule(source.value));
+  const specifiers = ("specifiers" in statement && statement.specifiers) || [];
+  // Node.js keeps `import { type Pod }` as an empty import, which an exported project can resolve.
+  if (specifiers.length === 0 && KUBERNETES_TYPES.test(source.value)) return;
+  if (source.value !== CORE) {
+    throw CompileError.at(source, `${describeMissingModule(source.value)} For types, write: import type { … }`);
+  }
   if (attributes?.[0]) throw CompileError.at(attributes[0], `${CORE} can't be imported with attributes.`);
-  for (const specifier of ("specifiers" in statement && statement.specifiers) || []) {
+  for (const specifier of specifiers) {
     const name = getImportedName(specifier);
     if (name === undefined || coreNames.includes(name)) continue;
     const hint = name === "default" ? "Write: import { definePlugin }" : `For a type, write: import type { ${name} }`;
