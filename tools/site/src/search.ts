@@ -26,6 +26,8 @@ export const miniSearch = {
       }
       if (field !== "page") return section[field as keyof Section] as string;
       if (titles.length > 0 || /\/(errors|alerts)\//.test(id)) return "";
+      // Add this guide's name in the sidebar, which would otherwise only find the package `@gatewright/testing`.
+      if (id.includes("/docs/guides/test.html")) return `${title}\nTesting`;
       // Add a file name such as `deploying`, which is a synonym of the title "Installing in a cluster".
       return `${title}\n${/\/docs\/(\w+ing)\.html/.exec(id)?.[1] ?? ""}`;
     },
@@ -53,7 +55,10 @@ export const miniSearch = {
       const words = [...toWords(text), ...(text.toLowerCase().match(/\w+_\w+/g) ?? [])];
       if (field !== undefined) return words;
       const keywords = words.filter(isKeyword);
-      return [...keywords, ...new Set(toPhrases(keywords)), `API_NAME:${text.trim().replace("()", "")}`];
+      // Titles omit the product's name, as in "uninstall gatewright". At the start of a query, it begins a command.
+      const topic = keywords.at(-1) === "gatewright" ? keywords.slice(0, -1) : keywords;
+      const phrases = new Set([keywords, topic].flatMap(toPhrases));
+      return [...keywords, ...phrases, `API_NAME:${text.trim().replace("()", "")}`];
     },
     // Keep the case of API names.
     processTerm: (term: string) => term,
@@ -70,8 +75,11 @@ export const miniSearch = {
       }
       // Demote the generated reference, whose many short sections would outrank the guides.
       const weight = /(?<!\/docs)\/reference\//.test(id) ? 0.4 : 1;
+      if (!term.startsWith("PAGE_TITLE:")) return weight;
+      // Prefer the main page of a task, such as `deploying`, to that of a variant, such as "Installing with Helm".
+      const rank = /\/docs\/\w+ing\.html/.test(id) ? 2 : 1;
       // Prefer the title of which the query is the largest part.
-      return term.startsWith("PAGE_TITLE:") ? (weight * 1e5) / String(stored?.["title"]).length : weight;
+      return (weight * rank * 1e5) / String(stored?.["title"]).length;
     },
   },
 };
