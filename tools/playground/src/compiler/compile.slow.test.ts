@@ -34,6 +34,7 @@ const accepted = [
     'import type { Plugin } from "@gatewright/core"; import type { A } from "missing";',
     'import { type Plugin, clone as copy } from "@gatewright/core"; copy({});',
     'import { type Pod } from "@gatewright/kubernetes-types/core/v1";',
+    'import { type V1Pod } from "@kubernetes/client-node";',
     'import type A = require("missing");',
     'import * as core from "@gatewright/core"; core.clone({});',
     'import "@gatewright/core";',

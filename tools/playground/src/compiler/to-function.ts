@@ -16,7 +16,8 @@ export type ModuleFunction = (host: {
 const HOST = "$playgroundHost";
 const DEFAULT = "$playgroundDefault";
 
-const KUBERNETES_TYPES = /^@gatewright\/kubernetes-types(?:\/|$)/;
+/** The packages with Kubernetes' types that an exported project has. */
+const KUBERNETES_TYPES = /^@gatewright\/kubernetes-types(?:\/|$)|^@kubernetes\/client-node$/;
 
 interface Edit {
   readonly start: number;
