@@ -32,8 +32,8 @@ export async function readObjects(
     const { line, column } = locate?.("") ?? { line: 1, column: 1 };
     if (isBareRequest(object) && namedFiles.has(resolve(terminal.cwd, file))) {
       errors.push({ message: BARE_REQUEST_MESSAGE, place: { file, line, column } });
-    } else if (error?.field.startsWith("metadata.") && !error.isMissing) {
-      // A wrong type elsewhere, as in `apiVersion: 1`, suggests another tool's file.
+    } else if (error?.field.startsWith("metadata.") && isUnquoted(getPath(object, ...error.field.split(".")))) {
+      // Other wrong types, as in `apiVersion: 1` or `name: {name}`, suggest another tool's file or a template.
       errors.push({ message: error.message, place: { file, line, column, ...locate?.(toPointer(error.field)) } });
     } else {
       notes.push(`${file}:${line}:${column} is not a Kubernetes object with a name`);
@@ -44,6 +44,10 @@ export async function readObjects(
     notes.push(`${file} has values that the inspector replaced with (removed), so its result can differ`);
   }
   return { ...manifests, objects, errors, notes: [...manifests.notes, ...notes] };
+}
+
+function isUnquoted(value: unknown): boolean {
+  return typeof value === "number" || typeof value === "boolean";
 }
 
 /**
