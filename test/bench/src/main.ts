@@ -55,7 +55,8 @@ const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${n
 const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--job REGEXP] [--rounds N] [--seconds N] [--out FILE]
 
 Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
-  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, rollout, recovery, example and tools
+  --against COMMIT  also measures the packages of this commit, in startup, cpu, everyday, features, rollout, recovery,
+                    example and tools
   --peers           adds the peers section, which requires Go. Adds conftest and json-schema-to-typescript to the tools
                     section, which requires micromamba. With --only tools, it does nothing else
   --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
@@ -157,7 +158,7 @@ function createRunners(folder: string, rounds: number, seconds: number): Record<
     cpu: () => benchCpu(other, values.job, options),
     peers: () => benchPeers(folder, options),
     everyday: () => benchEveryday(other, values.peers ? [createControllerRuntimeVariant()] : [], options),
-    features: () => benchFeatures(options),
+    features: () => benchFeatures(other, options),
     rollout: () => benchRollout(other, certificate, rounds, log),
     waiting: () => benchWaitingPlugin(options),
     services: () => benchServiceCalls(options),

@@ -30,11 +30,16 @@ export async function benchCpu(
 }
 
 /** Measures the cost of optional features. Returns a Markdown table. */
-export function benchFeatures(options: MeasureOptions): Promise<string> {
+export function benchFeatures(other: OtherCheckout | undefined, options: MeasureOptions): Promise<string> {
   const variants = [
     createGatewrightVariant("without the watchdog", { feature: "no-watchdog" }),
     createGatewrightVariant("with 100 idle plugins", { feature: "idle-plugins" }),
     createGatewrightVariant("with the inspector", { feature: "inspector" }),
   ];
+  if (other) {
+    variants.push(
+      createGatewrightVariant(`with the inspector at ${other.name}`, { checkout: other.folder, feature: "inspector" }),
+    );
+  }
   return compareCpu("Optional features, with one mutator", oneMutator, variants, options);
 }
