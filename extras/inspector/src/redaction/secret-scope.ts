@@ -1,6 +1,6 @@
 /**
  * Decides where the copies of a hidden value are hidden too. Ordinary values, such as `Always` or `512Mi`, occur in
- * other places by chance. A gap there would break the object, and whoever can guess the gap would learn the value.
+ * other places by chance. A gap there would break the object, and a reader who guesses the gap learns the value.
  */
 
 /**

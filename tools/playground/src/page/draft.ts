@@ -23,7 +23,7 @@ const getEntry = () => (history.state ?? {}) as HistoryEntry;
 
 export const getLink = (state: State) => `${location.origin}${location.pathname}#${toFragment(state)}`;
 
-/** Returns the `deployment.name` of the current history entry. Whoever opens its link gets another one. */
+/** Returns the `deployment.name` of the current history entry. Opening its link elsewhere gives another one. */
 export function getServerName(): string {
   const { serverName = createServerName() } = getEntry();
   history.replaceState({ ...getEntry(), serverName }, "");
