@@ -2,8 +2,8 @@ import { asArray, getPath } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createGivenCluster } from "../cluster/given-cluster.ts";
+import { parseManifests } from "../yaml/parse-manifests.ts";
 import { createSubjects } from "./create-subjects.ts";
-import { parseManifests } from "./parse-manifests.ts";
 
 function toRequest(object: object) {
   const options = { objects: [{ object }], given: [], namespace: "shop" };

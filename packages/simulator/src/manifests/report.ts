@@ -1,6 +1,6 @@
 import type { Operation, PatchOperation } from "@gatewright/core";
 import type { SourceObject } from "../objects/source-object.ts";
-import type { FileError, Place } from "./manifest-error.ts";
+import type { FileError, Place } from "../yaml/manifest-error.ts";
 
 /** A plugin's message about a reviewed object, or the reason why the plugin could not decide. @internal */
 export interface ReviewMessage {
