@@ -128,6 +128,8 @@ describe("protected-objects", () => {
     const spec = {
       accessModes,
       capacity,
+      // Without a class of its own, another test's pending claim can take the volume.
+      storageClassName: name,
       nfs: { server: "localhost", path: "/" },
       persistentVolumeReclaimPolicy: "Delete",
     };
@@ -155,12 +157,12 @@ describe("protected-objects", () => {
           timeoutMs: 120_000,
         },
       );
-    const claim = { accessModes, resources: { requests: capacity }, volumeName: name };
+    const claim = { accessModes, resources: { requests: capacity }, storageClassName: name, volumeName: name };
     await create({ apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name }, spec: claim });
     await untilPhase("Bound");
     // The volume is bound first, and deleting the claim would race with the rest of the binding.
     const bound = await kubectl(`wait pvc/${name} --for jsonpath={.status.phase}=Bound --timeout 120s`);
-    expect(bound).to.include({ exitCode: 0 });
+    expect(bound, bound.stderr).to.include({ exitCode: 0 });
     expect(await kubectl(`delete pvc/${name} --wait=false`)).to.include({ exitCode: 0 });
     await untilPhase("Released");
   });
