@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { createWebhooks, definePlugin, type Logger } from "@gatewright/core";
-import { type ReplayResult, withInspector } from "@gatewright/inspector";
+import { type RecordedReview, withInspector } from "@gatewright/inspector";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { deniedPod } from "../test/sample-reviews.ts";
@@ -53,10 +53,10 @@ describe("withInspector(options, port)", () => {
     await webhooks.review(path, request);
     const api = `http://127.0.0.1:${inspectorPort}/api`;
     const object = { ...request.object, spec: { containers: [] } };
-    const body = JSON.stringify({ id: `${path}/1`, request: { ...request, object } });
-    const response = await fetch(`${api}/replay`, { method: "POST", body });
-    const { before, after } = (await response.json()) as ReplayResult;
-    expect([before.result, after.result]).to.deep.equal(["denied", "allowed"]);
+    const body = JSON.stringify({ path, request: { ...request, object } });
+    const response = await fetch(`${api}/review`, { method: "POST", body });
+    const after = (await response.json()) as RecordedReview;
+    expect(after.result).to.equal("allowed");
     expect(after.request.dryRun).to.equal(true);
     const events = (await fetch(`${api}/events`)).body?.pipeThrough(new TextDecoderStream());
     let shown = "";

@@ -1,7 +1,7 @@
 import { Findings, formatDuration, JsonPatch, ResultIcon, resultNames } from "@gatewright/ui";
 import { applyPatch, toYaml, toYamlLines } from "@gatewright/ui/yaml";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { EditRequest, ReplayRequest, ReplayResult } from "../../src/protocol/api.ts";
+import type { EditRequest, ReviewRequest } from "../../src/protocol/api.ts";
 import type { RecordedReview } from "../../src/protocol/recorded-review.ts";
 import type { FormValues } from "../drafts/draft-store.ts";
 import { postInput, toUserInfo, toUserValues } from "../drafts/form-values.ts";
@@ -51,8 +51,8 @@ export function useReplay(review: RecordedReview) {
       let entered = request;
       const after = await form.submit(async (values) => {
         entered = await toRequest(values);
-        const body: ReplayRequest = { id: review.id, review, request: entered };
-        return (await post<ReplayResult>("api/replay", body)).after;
+        const body: ReviewRequest = { path: review.path, request: entered, replica: review.replica };
+        return post<RecordedReview>("api/review", body);
       });
       // The request in the replay's review is redacted again, and is a dry run.
       return after && { ...after, request: entered };

@@ -9,7 +9,6 @@ import type { RecordedReview } from "./recorded-review.ts";
  * - `GET /api/events`: one `InspectorEvent` per line, as JSON. The response never ends. It begins with the
  *   state and all recorded reviews.
  * - `POST /api/edit` with an `EditRequest`: returns the edited `AdmissionRequest`, as a `Checked`.
- * - `POST /api/replay` with a `ReplayRequest`: reviews the request again as a dry run, and returns a `ReplayResult`.
  * - `POST /api/review` with a `ReviewRequest`: reviews any request as a dry run, and returns its `RecordedReview`.
  * - `POST /api/explain` with an `AdmissionRequest`: returns a list of `WebhookMatch`.
  * - `POST /api/explain-manifest` with a `ManifestRequest`: returns an `Explanation`, as a `Checked`.
@@ -43,26 +42,12 @@ export interface OmittedReviews {
   readonly evicted: number;
 }
 
-/** An edited copy of a recorded request, to be reviewed again. */
-export interface ReplayRequest {
-  /** `id` of the recorded review. */
-  readonly id: string;
-  /** The page's copy of that review, in case the server no longer has it. */
-  readonly review?: RecordedReview;
-  /** The changed request. Removed secrets stay `"(removed)"`. */
-  readonly request: AdmissionRequest;
-}
-
 /** A request for the webhook at a URL path. @internal */
 export interface ReviewRequest {
   readonly path: string;
   readonly request: AdmissionRequest;
-}
-
-/** The review of a recorded request, and the review of the changed request. @internal */
-export interface ReplayResult {
-  readonly before: RecordedReview;
-  readonly after: RecordedReview;
+  /** The Pod that `gatewright inspect` sends the request to, if it's still running. */
+  readonly replica?: string | undefined;
 }
 
 /** The result for a text that the user has entered, or the reason why the text is invalid. */

@@ -3,28 +3,15 @@ import type { AdmissionRequest } from "@gatewright/core";
 import { Router } from "@koa/router";
 import type Koa from "koa";
 import readBody from "raw-body";
-import type {
-  Checked,
-  EditRequest,
-  ManifestRequest,
-  ReplayRequest,
-  ReplayResult,
-  ReviewRequest,
-} from "../protocol/api.ts";
+import type { Checked, EditRequest, ManifestRequest, ReviewRequest } from "../protocol/api.ts";
 import type { RecordedReview } from "../protocol/recorded-review.ts";
 import { InputError } from "./manifests/input-error.ts";
 import type { RegisteredWebhooks } from "./manifests/registration.ts";
-import type { ReviewStore } from "./review-store.ts";
 
-/** The recorded reviews, and what the server needs to review and explain the page's requests. @internal */
+/** What the server needs to review and explain the page's requests. @internal */
 export interface RequestBackend {
-  readonly store: ReviewStore;
-  /**
-   * Reviews a request as a dry run, and returns its recorded review.
-   *
-   * @param before - the recorded review whose request was changed
-   */
-  replay(path: string, request: AdmissionRequest, before?: RecordedReview): Promise<RecordedReview>;
+  /** Reviews a request, and returns its recorded review. */
+  replay(path: string, request: AdmissionRequest, replica?: string): Promise<RecordedReview>;
   /** Returns the current webhooks, against which "Why not called?" matches a request. */
   getRegistration(): Promise<RegisteredWebhooks>;
 }
@@ -37,10 +24,7 @@ const loadManifests = () => import("./manifests/index.ts");
 
 /** Creates the routes that replay and explain requests. */
 export function createRequestRouter(options: RequestBackend): Router {
-  const { store } = options;
   const api = new Router({ prefix: "/api" });
-  const reviewAsDryRun = ({ path, request }: ReviewRequest, before?: RecordedReview) =>
-    options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, before);
   const withRegistration = async <Result>(use: (registration: RegisteredWebhooks) => Promise<Result>) => {
     const registration = await options.getRegistration();
     return use(registration).finally(registration.close);
@@ -50,15 +34,9 @@ export function createRequestRouter(options: RequestBackend): Router {
     const { editRequest } = await loadManifests();
     ctx.body = await catchInputError(() => editRequest(body));
   });
-  api.post("/replay", async (ctx) => {
-    const { id, review, request } = await readJson<ReplayRequest>(ctx);
-    const before = store.get(id) ?? review;
-    if (before === undefined) return ctx.throw(404, "this review is no longer recorded");
-    const after = await reviewAsDryRun({ path: before.path, request }, before);
-    ctx.body = { before, after } satisfies ReplayResult;
-  });
   api.post("/review", async (ctx) => {
-    ctx.body = await reviewAsDryRun(await readJson<ReviewRequest>(ctx));
+    const { path, request, replica } = await readJson<ReviewRequest>(ctx);
+    ctx.body = await options.replay(path, { ...request, uid: randomUUID(), dryRun: true }, replica);
   });
   api.post("/explain", async (ctx) => {
     const request = await readJson<AdmissionRequest>(ctx);

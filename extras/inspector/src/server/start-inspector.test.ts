@@ -58,7 +58,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
   it("rejects cross-origin requests, even with the token", async () => {
     for (const Origin of ["https://evil.example.com", "null", "http://127.0.0.1:1"]) {
       expect((await call("/api/events", { Origin })).status, Origin).to.equal(403);
-      expect((await call("/api/replay", { Origin }, "{}")).status, Origin).to.equal(403);
+      expect((await call("/api/review", { Origin }, "{}")).status, Origin).to.equal(403);
     }
     expect((await call("/api/events", { Origin: `http://${ownHost()}` })).status).to.equal(200);
   });
@@ -87,9 +87,9 @@ describe("startInspector(options): Promise<Inspector>", () => {
 
   it("returns 413 to a large body, and 400 to a body that is not a JSON object", async () => {
     // Only announce the body. The server closes the connection, so sending it could fail before the response is read.
-    expect((await call("/api/replay", { "Content-Length": "5000000" }, "")).status).to.equal(413);
+    expect((await call("/api/review", { "Content-Length": "5000000" }, "")).status).to.equal(413);
     for (const body of ["", "{", "null", "1"]) {
-      expect((await call("/api/replay", {}, body)).status, body).to.equal(400);
+      expect((await call("/api/review", {}, body)).status, body).to.equal(400);
     }
   });
 
@@ -99,13 +99,6 @@ describe("startInspector(options): Promise<Inspector>", () => {
     expect(response).to.include({ status: 502, text: "the replica has ended" });
     const reviewed = await call("/api/review", {}, JSON.stringify({ path, request: given }));
     expect(JSON.parse(reviewed.text)).to.have.property("result", "denied");
-  });
-
-  it("replays a review that it no longer has from the page's copy", async () => {
-    const review = deniedPod({ id: "evicted" });
-    const body = { id: review.id, request: review.request };
-    expect((await call("/api/replay", {}, JSON.stringify(body))).status).to.equal(404);
-    expect((await call("/api/replay", {}, JSON.stringify({ ...body, review }))).status).to.equal(200);
   });
 
   it("sends hostile names as JSON on one line", async () => {

@@ -12,6 +12,7 @@ import type { ReviewStore } from "./review-store.ts";
 
 /** Options of `startInspector`: the recorded reviews, and functions that review and explain requests. @internal */
 export interface InspectorOptions extends RequestBackend {
+  readonly store: ReviewStore;
   /** Port on 127.0.0.1. 0 selects a free port. @default 8400 */
   readonly port?: number | undefined;
   /**

@@ -148,7 +148,7 @@ describe("gatewright dev", () => {
     it("serves the inspector's reviews and replays only with the token", async () => {
       const [, url = "", token = ""] = /Inspector: (\S+)#token=(\w+)/.exec(running.getOutput()) ?? [];
       const wrongToken = token.replace(/.$/, "x");
-      for (const route of ["GET events", "POST replay", "POST review", "POST explain"]) {
+      for (const route of ["GET events", "POST edit", "POST review", "POST explain", "POST explain-manifest"]) {
         const [method = "", path = ""] = route.split(" ");
         for (const headers of [{}, { authorization: `Bearer ${wrongToken}` }]) {
           expect((await fetch(`${url}api/${path}`, { method, headers })).status, route).to.equal(401);
