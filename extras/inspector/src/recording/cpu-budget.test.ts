@@ -22,11 +22,12 @@ describe("the CPU budget of recordReviews", () => {
         async handle({ uid }, { deny, log }) {
           await Promise.resolve();
           log.debug("checked");
+          if (log.isLevelEnabled?.("debug")) seen.debugCalls += 1;
           if (uid.startsWith("denied")) deny("no");
         },
       },
     });
-    const seen = { reviews: [] as RecordedReview[], skipped: 0 };
+    const seen = { reviews: [] as RecordedReview[], skipped: 0, debugCalls: 0 };
     const budget = { isExempt: (id: string) => id.includes("replay"), onSkipped: () => void (seen.skipped += 1) };
     const options = { webhooks: { "pods.example.com": { plugins: [plugin()] } }, log: "silent" as const };
     const webhooks = await createWebhooks(
@@ -48,6 +49,12 @@ describe("the CPU budget of recordReviews", () => {
     expect(reviews[3]).to.deep.include({ findings: [{ plugin: "by-uid", kind: "denial", message: "no" }] });
     expect(reviews[3]?.request.object).to.deep.equal(request.object);
     expect(reviews[3]?.plugins[0]?.log).to.have.length(1);
+  });
+
+  it("doesn't make a plugin compute debug lines for the reviews that it skips", async () => {
+    await using server = await start();
+    await server.send("allowed", 100);
+    expect([server.seen.reviews.length, server.seen.debugCalls]).to.deep.equal([3, 3]);
   });
 
   it("limits concurrent reviews too, and names the load as the reason for a shortened denial", async () => {

@@ -60,7 +60,7 @@ function createRecordingLogger(log: Logger, call: PluginCall, bindings: object =
     warn: createMethod("warn"),
     error: createMethod("error"),
     child: (fields) => createRecordingLogger(log.child(fields), call, { ...bindings, ...fields }),
-    isLevelEnabled: () => true,
+    isLevelEnabled: (level) => call.enablesAllLevels || (log.isLevelEnabled?.(level) ?? true),
   };
 }
 

@@ -5,7 +5,7 @@ import { CpuBudget } from "./cpu-budget.ts";
 import { createRecordingContext } from "./record-call.ts";
 import { type PluginCall, type RawReview, toRecordedReview, toReviewId, toShortReview } from "./to-recorded-review.ts";
 
-interface RunningReview {
+interface RunningReview extends Pick<PluginCall, "enablesAllLevels"> {
   /** The kind in the original request. A plugin that receives another kind is reviewing a Pod template. */
   readonly kind: string;
   /** The webhook's key in `ServerOptions.webhooks`. */
@@ -74,14 +74,15 @@ function createReviewHook(
     const { endpoint, request } = review;
     cpu.refill();
     const isExempt = budget?.isExempt(toReviewId(endpoint.path, request.uid)) ?? true;
+    const enablesAllLevels = isExempt || cpu.hasTimeFor("allowed");
     // The verdict isn't known yet, and a denial's message can only be redacted with what the handlers have read.
-    const isObserved = isExempt || cpu.hasTimeFor("allowed") || cpu.hasTimeFor("denied");
+    const isObserved = enablesAllLevels || cpu.hasTimeFor("denied");
     const plugins: PluginCall[] = [];
     const epochMs = Date.now();
     const startedAt = performance.now();
     if (isObserved) {
       const webhook = endpoint.configuredName ?? endpoint.name;
-      running.set(request.uid, { kind: request.kind.kind, webhook, phase: endpoint.phase, plugins });
+      running.set(request.uid, { kind: request.kind.kind, webhook, phase: endpoint.phase, enablesAllLevels, plugins });
     }
     try {
       const outcome = await inner(review, next);
@@ -123,6 +124,7 @@ function createHandlerHook(
         plugin?.definition[otherPhase] &&
         (webhooks[review.webhook]?.paths?.[otherPhase] ?? `/${otherPhase}/${review.webhook}`),
       services: plugin?.definition.services,
+      enablesAllLevels: review.enablesAllLevels,
       annotations: new Map(),
       milliseconds: 0,
       logCopyMs: 0,

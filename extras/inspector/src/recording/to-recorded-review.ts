@@ -30,6 +30,8 @@ export interface PluginCall {
   readonly templateRequest: AdmissionRequest | undefined;
   readonly otherPath: string | undefined;
   readonly services: readonly string[] | undefined;
+  /** False while allowed reviews are skipped, so that a plugin doesn't compute debug lines that nobody sees. */
+  readonly enablesAllLevels: boolean;
   readonly annotations: Map<string, string>;
   testObstacle?: RecordedPlugin["testObstacle"];
   milliseconds: number;
