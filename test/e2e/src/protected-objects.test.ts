@@ -128,7 +128,7 @@ describe("protected-objects", () => {
     const spec = {
       accessModes,
       capacity,
-      // Without a class of its own, another test's pending claim can take the volume.
+      // Without a unique class, another test's pending claim can take the volume.
       storageClassName: name,
       nfs: { server: "localhost", path: "/" },
       persistentVolumeReclaimPolicy: "Delete",

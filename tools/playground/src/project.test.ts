@@ -138,7 +138,7 @@ describe("an exported project", () => {
     });
   });
 
-  it("excludes the same namespace of its own as the page", async () => {
+  it("excludes the same server namespace as the page", async () => {
     const { uncheckedReason } = await expectAgreement({ namespace: `${SERVER_NAME}-system` }, "own namespace");
     expect(uncheckedReason).to.contain(`excludes the namespace ${SERVER_NAME}-system`);
   });

@@ -36,7 +36,7 @@ const PASSWORD_START = /(?<=(?<![^\s"'])(?:-[apPw] ?["']?|-u ["']?\w{1,50}:))|(?
 /**
  * Where a review shows a text:
  * - `public`: in a field that is never sensitive, such as a name or an image
- * - `field`: in any other field with a meaning of its own
+ * - `field`: in any other structured field
  * - `text`: in an argument or an annotation, which can be the copy of a secret
  * - `option`: as the argument after an option that can take a password, such as `-p`
  * - `key`: as a key

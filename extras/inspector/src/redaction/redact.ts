@@ -90,7 +90,7 @@ class RedactingVisitor {
   }
 
   #visitPrimitive(value: unknown, isSecretObject: boolean, path: ValuePath): unknown {
-    // Inputs have been collected, but a log line can have a secret of its own.
+    // Inputs have been collected, but a log line can have a new secret.
     const isNew = this.#pass !== "redact" && typeof value !== "boolean";
     const isSecretData = isSecretObject && path.section === "data";
     if (isSecretData || (path.isSecretField && path.env !== "value" && typeof value === "string")) {
